@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { roleSummary } from '#client/src/pages/student/node/overview/role-summary.ts';
 import { CanvasCluster } from './canvas-phone-support.ts';
 
 /** One phone at each hub: n6 at n1, n7 at n2, and so on. */
@@ -30,6 +31,14 @@ test('a watch cache talks to one member, counts no quorum, and moves when that m
   cluster.give(crash('n1'));
   cluster.pass(7000);
   expect(phone.shown.hub).toMatchObject({ id: expect.not.stringMatching('n1'), state: 'answering' });
+});
+
+test('a hub that counts votes calls the voters hubs', async () => {
+  const cluster = new CanvasCluster('etcd', SHAPE);
+  const hub = await cluster.phone('n1');
+  cluster.cut();
+  cluster.pass(8000);
+  expect(roleSummary(hub.student.seat.nodeView)).toMatch(/^Only 2 of 5 hubs answer/);
 });
 
 test('in a cut, a cache says whether its member has a leader', async () => {

@@ -75,7 +75,10 @@ test('the reveal tells a student what they were told and what was true, and so d
   expect(rows()).toContain('Own copy · stale, cut off | €25 | €40 | 0 ms');
   expect(document.body.textContent).toContain('Your prediction was right.');
   const { outcome } = readsPages.steps({ content: summary } as never, { content: own } as never, []);
-  expect(outcome.map(({ text }) => text)).toEqual(['Own copy: 1 stale answer. Majority: 1 error.', heading]);
+  expect(outcome.map(({ text }) => text)).toEqual([
+    'Own copy: 1 stale answer. Majority: 1 not served.',
+    heading,
+  ]);
 });
 
 test('a read that waited until the heal is neither fresh nor an error message', () => {

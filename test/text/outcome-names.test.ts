@@ -39,6 +39,7 @@ const OTHER_NAMES = {
   ),
   'a label or count of failures':
     /^(# )?(failed|fails|unknown|an error|errors)$|# (failed|unknown|errors?)\b/i,
+  'a request without a result': /\bgot no result/i,
   'an unknown outcome': /unknown outcome|outcome unknown/i,
   'a request that was turned away': /\bturn(s|ed|ing)? (\w+ ){0,2}away/i,
 };

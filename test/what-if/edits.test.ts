@@ -90,8 +90,8 @@ test('a recording with an entry that cannot be replayed is called damaged', () =
 test('being told “taken” is no harm, so errors that vanish lead the headline', () => {
   const { outcome } = compare(ONE_LINK, 'system~0~last-write-wins');
   expect(outcome.changed.figures).toMatchObject({ errors: 0, taken: 1 });
-  // Without a majority, etcd lets the strokes time out, and refuses none.
-  expect(rowsOf(outcome)).toEqual(['lostStrokes', 'unanswered', 'taken']);
+  // A has long been without a leader, so etcd refuses its strokes at once.
+  expect(rowsOf(outcome)).toEqual(['lostStrokes', 'refused', 'taken']);
   expect(headlineOf(outcome).text).toBe(
     'Switching to “Last write wins” leaves 0 requests not served instead of 4.',
   );

@@ -23,7 +23,7 @@ export const t = defineMessages({
   'gaveUp.untested': 'This round did not test the system.',
   howToTest: 'During a partition, both sides must write the same data and then read it.',
   unserved:
-    '{unserved, plural, one {# request} other {# requests}} of {requests, number} got no result during the partition.',
+    '{unserved, number} of {requests, plural, one {# request} other {# requests}} {unserved, plural, one {was} other {were}} not served during the partition.',
   unrelated:
     'Not counted: {unrelated, plural, one {# problem that also occurs} other {# problems that also occur}} without the partition.',
   checking: 'Checking what was true…',

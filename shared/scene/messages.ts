@@ -46,6 +46,7 @@ export const t = defineMessages({
   'link.clientsOnly': 'clients blocked',
   'link.replicasOnly': 'copies cannot sync',
   'link.single': 'link down',
+  'link.singleOneWay': 'blocked: {from} → {to}',
   'link.plannedSingle': 'link fails next',
   'link.plannedCut': 'partition next',
   'link.plannedCutAndHeal': 'partition, then heal',

@@ -95,7 +95,11 @@ export class SceneNetwork {
     const between = (from: number, to: number): SceneLink => {
       const { kind, ...state } = this.#link(first[from] ?? '', first[to] ?? '');
       const link = { from, to, ...state };
-      return kind === 'cut' || kind === 'plannedCut' ? this.#markSingle(link, blocks) : link;
+      // In a lesson, the text beside the picture says which direction has failed.
+      const needsDirection = kind === 'oneWay' && this.#subject.options.isLive === true;
+      return kind === 'cut' || kind === 'plannedCut' || needsDirection
+        ? this.#markSingle(link, blocks)
+        : link;
     };
     const all = first.flatMap((_, from) => first.slice(from + 1).map((__, i) => between(from, from + 1 + i)));
     return all
@@ -200,9 +204,12 @@ export class SceneNetwork {
         !ends.includes(third) &&
         ends.every((end) => !this.#isCut(end, third, 'replicas') && !this.#isCut(third, end, 'replicas')),
     );
-    return isBypassed
-      ? { ...link, isSingle: true, label: link.isPlanned ? t('link.plannedSingle') : t('link.single') }
-      : link;
+    if (!isBypassed) return link;
+    if (link.cut === 'both')
+      return { ...link, isSingle: true, label: link.isPlanned ? t('link.plannedSingle') : t('link.single') };
+    const names = ends.map((end) => this.#subject.label(end));
+    const [from = '', to = ''] = link.cut === 'forward' ? names : names.toReversed();
+    return { ...link, isSingle: true, label: t('link.singleOneWay', { from, to }) };
   }
 
   /** Names the heal where there was a partition. A cut between two groups can have been nowhere else. */

@@ -4,7 +4,6 @@ import { pdfPath } from '../slides/pdfs.ts';
 import { chooseFile } from '../slides/slide-pages.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
-import { teach } from '../support/browser-teacher.ts';
 import { expectFewControls, largeButton } from '../support/dashboard.ts';
 import { addLayoutChecks, expectSoundLayout } from '../support/layout-check.ts';
 
@@ -114,12 +113,10 @@ test('a teacher answers four questions on five nodes, each from a slide and back
   });
 
   await onFiveNodes('one way', async () => {
-    const link = { from: { nodes: ['n1'] }, to: { nodes: ['n3'] }, oneWay: true };
-    const teacher = await teach(stage, opened);
-    await teacher.command({ kind: 'cut', ...link });
-    await stage.clock.pass(SETTLE_MS);
+    await at('n1', 'n3');
     for (const node of ['n1', 'n3']) await at(node, /^Write/);
-    await look('one way', /n1.*n3/s);
+    await wall.getByText('blocked: n1 → n3', { exact: true }).waitFor({ state: 'attached' });
+    await look('one way', /n1: 4 of 5.*n3: 4 of 5/s);
     await healAndReveal();
     return /harmed nobody|gave up/;
   });

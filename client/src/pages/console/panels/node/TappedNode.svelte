@@ -7,6 +7,7 @@
   import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
   import NodeFaults from './NodeFaults.svelte';
   import { t } from './messages.ts';
+  import OneWayCuts from './OneWayCuts.svelte';
   import QuickRequests from './QuickRequests.svelte';
   import { roleLabel } from '#client/src/diagrams/status/labels.ts';
 
@@ -39,6 +40,9 @@
 {#if inspection !== null}
   {const { node, machine, role } = $derived(inspection)}
   {const control = $derived(`node ${node}`)}
+  {const hasQuickControls = $derived(
+    machine !== 'down' && clusterConsole.classroom.whatIfs.fiveNodes !== undefined,
+  )}
   <section class="v-stack gap-1" aria-label={t('title')} tabindex="-1" bind:this={element}>
     <header>
       <h2>
@@ -47,10 +51,13 @@
       <Button size="s" tone="quiet" onclick={() => clusterConsole.select(node)}>{t('inspect')}</Button>
       <Button size="s" tone="quiet" onclick={close}>{common('close')}</Button>
     </header>
-    {#if machine !== 'down' && clusterConsole.classroom.whatIfs.fiveNodes !== undefined}
+    {#if hasQuickControls}
       <QuickRequests {clusterConsole} {node} {control} />
     {/if}
     <NodeFaults {node} {machine} isCompact oncommand={(command) => void commands.send(control, command)} />
+    {#if hasQuickControls}
+      <OneWayCuts {clusterConsole} {node} {control} />
+    {/if}
     <Refused {commands} {control} />
   </section>
 {/if}

@@ -5,6 +5,7 @@ export const t = defineMessages({
   title: 'Node faults',
   inspect: 'Inspect',
   write: 'Write {value}',
+  dropMessagesTo: 'Drop its messages to',
 
   'machine.down': 'crashed',
   'machine.paused': 'paused',

@@ -44,7 +44,7 @@ test('the large button leads a class from its design to a changed cost, and a st
   for (const name of ['Check the price', '4 stars', 'Buy songs for 2 coins', 'Console'])
     await stage.clock.request(() => press(phone, name));
   await stage.clock.pass(TIMEOUT_MS);
-  await errand('stock').getByText('Error').waitFor();
+  await errand('stock').getByText(/^(Refused|Unanswered)/).waitFor();
   await phone.reload();
   await errand('card').getByText('Paid. 1 coin left.').waitFor();
   await phone

@@ -89,7 +89,7 @@ test('a failed read shows who replied and who is silent, also on a slide that hi
   const knowledge = seat.knowledge();
   expect([...describeKnowledge(knowledge), knowledge.line.text]).toEqual([
     'Your copy: Team colour: holds orange',
-    expect.stringMatching(/^Request at your node: Read.*failed.*3\snodes, needs\s4$/),
+    expect.stringMatching(/^Request at your node: Read.*refused.*3\snodes, needs\s4$/),
     'n1: no answer',
     'n2: no answer',
     'n3: answered “orange”',

@@ -195,7 +195,7 @@ describe('what became of what was asked', () => {
     expect(showStage(played).querySelector('.timer')?.textContent).toBe('waiting 4\u00a0s');
     expect(asked(played, SIDES.B)).toEqual(['n3 Read colour: got green', 'n4 Write green: OK']);
     played.simulation.advance(played.simulation.now + 12_000);
-    expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: unknown: timeout']);
+    expect(asked(played, SIDES.A)).toEqual(['n1 Write blue: unanswered: timeout']);
   });
 
   test('people come before bots once the class is busy', () => {
@@ -210,7 +210,7 @@ describe('what became of what was asked', () => {
 
   test('a read that times out is not called refused, and an increment says its amount', () => {
     const cut = new Played('etcd').cut().request('n1', { kind: 'read', key: 'colour' }, 15_000);
-    expect(asked(cut, SIDES.A)).toEqual(['n1 Read colour: failed: timeout']);
+    expect(asked(cut, SIDES.A)).toEqual(['n1 Read colour: unanswered: timeout']);
     const paid = new Played('single-copy').request('n1', { kind: 'increment', key: 'bill', value: 20 });
     expect(asked(paid, SIDES.A)).toEqual(['n1 Increment bill by 20: OK']);
   });

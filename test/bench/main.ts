@@ -10,6 +10,7 @@ import { classCount } from './class-count.ts';
 import { classes } from './classes.ts';
 import { classroom } from './classroom.ts';
 import { decisions } from './decisions.ts';
+import { goingBack } from './going-back.ts';
 import { handIns } from './hand-ins.ts';
 import { kernel } from './kernel.ts';
 import { lecture } from './lecture.ts';
@@ -40,6 +41,7 @@ const BENCHES: readonly Bench[] = [
   screens,
   lecture,
   ownSlides,
+  goingBack,
   replacePdf,
   cases,
   canvas,

@@ -19,10 +19,10 @@ const TILES_IN_VIEW = 35;
 const PLAN = { version: 2, id: 'bench', title: '', items: [] };
 
 /* Scripts are text, because this file is compiled without the names of a browser. Both pages have the same clock. */
-const NOTE_TIME_OF = (event: string): string =>
+export const NOTE_TIME_OF = (event: string): string =>
   `addEventListener('${event}', () => (window.began = Date.now()), true)`;
 /** Resolves to the time of the first animation frame that has this image decoded, or this canvas drawn. */
-const TIME_OF = (selector: string): string => `(async () => {
+export const TIME_OF = (selector: string): string => `(async () => {
   const find = () => document.querySelector('${selector}');
   await new Promise((resolve) => {
     const observer = new MutationObserver(() => find() && resolve(observer.disconnect()));
@@ -116,7 +116,7 @@ async function openOverview(page: Page): Promise<{ usable: number; drawn: number
 }
 
 /** Resolves to the time until the first thumbnail, which includes loading pdf.js. */
-async function addPdf(page: Page, server: Server): Promise<number> {
+export async function addPdf(page: Page, server: Server): Promise<number> {
   await page.goto(`${server.url}/icon.svg`);
   await page.evaluate(`localStorage.setItem('quorum-call:plan:bench', '${JSON.stringify(PLAN)}')`);
   await page.goto(`${server.url}/plan/bench?edit`);

@@ -117,6 +117,21 @@ test('next week, Back stops at the first part, and last week’s round can be sh
   expect([nameOnWall(planned), kindsOf(planned)]).toEqual(['title Slides a', ['round', 'ending', 'slides']]);
 });
 
+test('a round whose recording is gone is shown by its title', async () => {
+  const planned = await teach([SPLIT_BRAIN, lesson('l')], 0);
+  await planned.playToEnd();
+  const [{ id }] = planned.classroom.summary.clusters;
+  await planned.press();
+  const { tab } = planned.room;
+  tab.chunks = tab.chunks.filter(({ file }) => !file.endsWith(`${id}.jsonl`));
+  await planned.restart();
+  await planned.back();
+  expect(planned.taught.wall.earlier).toMatchObject({
+    entry: { setup: 'split-brain' },
+    content: { kind: 'title' },
+  });
+});
+
 test('a deck that is continued next week leafs back into last week’s slides, and forward again', async () => {
   const planned = await teach([slides('a', 1, 6)], 2);
   await nextWeek(planned);

@@ -1,10 +1,11 @@
 import { expect, test, vi } from 'vitest';
+import { loadComplete, loadPublic } from '#client/src/features/story/story-loader.svelte.ts';
 import { followRequest } from '#client/src/pages/console/state/follow-request.ts';
 import { randomAt } from '#shared/base/random.ts';
 import { DrawnDeck, EXPORTS } from './drawn-deck.ts';
 import { planOf, question, round } from './plan-items.ts';
 import { PlannedClass } from './planned-class.ts';
-import { nameOnWall, WallDiary } from './wall-diary.ts';
+import { nameOnWall, namesInChapter, WallDiary } from './wall-diary.ts';
 
 // The browser tests read real PDFs.
 vi.mock('#client/src/features/pdf/open-pdf.ts', () => ({
@@ -20,7 +21,7 @@ const ROUNDS = [
   [round('r', 'live-class', ['quorum-loss']), question('late')],
 ];
 
-type Lecture = { planned: PlannedClass; deck: DrawnDeck; diary: WallDiary; draw; planNow };
+type Lecture = { planned: PlannedClass; deck: DrawnDeck; diary: WallDiary; draw };
 
 /** What going back and forward again must not change. */
 async function standingOf(planned: PlannedClass) {
@@ -110,7 +111,7 @@ test.each(SEEDS)(
     const planned = await PlannedClass.open(planNow());
     deck.store();
     const diary = new WallDiary(planned);
-    const lecture = { planned, deck, diary, draw, planNow };
+    const lecture = { planned, deck, diary, draw };
     const names = Object.keys(DETOURS);
     const taken: string[] = [];
     const replacesAt = 2 + draw(8);
@@ -137,6 +138,11 @@ test.each(SEEDS)(
     }
 
     expect(new Set(taken)).toEqual(new Set(names));
+    const { id } = await planned.progress();
+    const loaded = await planned.settle(loadComplete(() => loadPublic(id)));
+    // The story is public, so it does not say which file a page is of.
+    const shown = diary.today.map((name) => name.replace(/ of \w+$/, ''));
+    expect(loaded['story'].chapters.flatMap(namesInChapter), 'the story').toEqual(shown);
     expect(planned.room.tab.errors).toEqual([]);
   },
 );

@@ -123,7 +123,7 @@ test('a round whose recording is gone is shown by its title', async () => {
   const [{ id }] = planned.classroom.summary.clusters;
   await planned.press();
   const { tab } = planned.room;
-  tab.chunks = tab.chunks.filter(({ file }) => !file.endsWith(`${id}.jsonl`));
+  tab.chunks = tab.chunks.filter(({ file }) => file !== `recording/${id}`);
   await planned.restart();
   await planned.back();
   expect(planned.taught.wall.earlier).toMatchObject({

@@ -7,7 +7,7 @@ export function nameOnWall({ taught: { wall } }: PlannedClass): string {
   const { poll, shownCase, slide, setup, phase, roundMode } = wall.classroom;
   const { content, entry } = wall.earlier ?? {};
   if (wall.isSavedNoticeShown) return 'ending';
-  if (content?.kind === 'result') return nameOfChapter(content.chapter);
+  if (content?.kind === 'result') return namesInChapter(content.chapter)[0];
   const isEarlierSlide = content?.kind === 'title';
   if (content?.kind !== 'running' && !isEarlierSlide) {
     if (shownCase !== null) return `question ${shownCase.number}`;
@@ -21,21 +21,20 @@ export function nameOnWall({ taught: { wall } }: PlannedClass): string {
   return slide?.lesson.id ?? (roundMode === 'canvas' && phase === 'compare' ? 'comparison' : setup);
 }
 
-export function nameOfChapter({ kind, lesson, setup }): string {
-  return kind === 'comparison' ? kind : (lesson ?? setup);
+/** The names of what a chapter of the story tells. */
+export function namesInChapter({ kind, lesson, setup, number, slides }): string[] {
+  if (kind === 'question') return [`question ${number}`];
+  if (kind !== 'slides') return [kind === 'comparison' ? kind : (lesson ?? setup)];
+  return Array.from({ length: slides.last - slides.first + 1 }, (_, index) => `page ${slides.first + index}`);
 }
 
 export class WallDiary {
-  /** For each meeting, the names in the order in which the wall first showed them. */
-  readonly meetings: string[][] = [[]];
+  /** The names in the order in which the wall first showed them. */
+  readonly today: string[] = [];
   readonly #planned: PlannedClass;
 
   constructor(planned: PlannedClass) {
     this.#planned = planned;
-  }
-
-  get today(): string[] {
-    return this.meetings.at(-1);
   }
 
   /** Call it after every step forward. A lesson has begun once it has left its title slide. */
@@ -43,7 +42,7 @@ export class WallDiary {
     const name = nameOnWall(this.#planned);
     const { slide } = this.#planned.taught.wall.classroom;
     const isTitleSlide = name === slide?.lesson.id && slide.index === 0;
-    if (!['lobby', 'ending'].includes(name) && !isTitleSlide && !this.meetings.flat().includes(name))
+    if (!['lobby', 'ending'].includes(name) && !isTitleSlide && !this.today.includes(name))
       this.today.push(name);
   }
 

@@ -57,7 +57,7 @@ function claimsIn(text: string, groups: string[]) {
 
 const CARD_CLAIMS = {
   'Can write': 'can',
-  'Some writes may fail': 'partly',
+  'Serves only some writes': 'partly',
   'Cannot write': 'cannot',
   'Can only read': 'cannot',
   'Can read; writes untested': 'unknown',
@@ -101,7 +101,7 @@ function contradictionsAt(simulation, since: number): string[] {
     for (const [, claim] of claims) seen.add(claim);
     const problems = [
       ...claims.map(([said, claim]) => [said, contradictionOf(claim, writes, isGuessable)]),
-      [card, card === 'Some reads may fail' && reads.unserved.length === 0 && 'no read failed'],
+      [card, card === 'Serves only some reads' && reads.unserved.length === 0 && 'no read failed'],
       [
         card,
         /Can (only )?read/.test(card) && (reads.hasFailed || reads.served.length === 0) && 'it cannot read',

@@ -209,7 +209,7 @@ test('on Cassandra, the wall names a stale read and a failed QUORUM read for as 
   await phone.getByRole('combobox', { name: 'Consistency level' }).selectOption('QUORUM');
   await stage.clock.request(() => operate(phone, 'Read'));
   await stage.clock.pass(TIMEOUT_MS);
-  await wall.getByRole('heading', { name: 'The QUORUM read at n1 failed.' }).waitFor();
+  await wall.getByRole('heading', { name: 'The QUORUM read at n1 was refused.' }).waitFor();
   await expectAccessible(phone);
 });
 

@@ -54,8 +54,8 @@ describe('the judge', () => {
     await expect.poll(() => groups.getByRole('columnheader').first().innerText()).toBe('Everybody');
     await expect.poll(() => groups.getByRole('row', { name: /^OK/ }).innerText()).toMatch(/^OK\s+8\b/);
     await expect
-      .poll(() => groups.getByRole('row', { name: /^failed/ }).innerText())
-      .toMatch(/^failed\s+0\b/);
+      .poll(() => groups.getByRole('row', { name: /^refused/ }).innerText())
+      .toMatch(/^refused\s+0\b/);
     await page
       .getByRole('img')
       .or(page.getByText('Keys on which replicas differ, over time'))

@@ -136,7 +136,7 @@ test('a visitor without a server plays the choice of reads, goes on to the shop,
   await visitor.guide.getByRole('button', { name: 'node', exact: true }).click();
   await page.getByRole('dialog', { name: 'node' }).getByRole('button', { name: 'Close' }).click();
   await visitor.playReads();
-  await visitor.phone.getByRole('heading', { name: '1 stale answer and 1 error' }).waitFor();
+  await visitor.phone.getByRole('heading', { name: '1 stale answer, and 1 read was not served' }).waitFor();
   const inClass = await visitor.watchSlowMotion(visitor.phone);
 
   await visitor.phone.getByRole('button', { name: 'Menu' }).click();

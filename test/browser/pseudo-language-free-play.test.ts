@@ -130,7 +130,7 @@ test('the tabs that have no translation are wholly English on a German console',
   await page.getByRole('tab', { name: 'Analyse' }).click();
   await page.getByRole('button', { name: 'Durchlauf prüfen' }).click();
   const panel = page.locator('[role=tabpanel][lang=en]');
-  await panel.getByRole('rowheader', { name: 'failed' }).first().waitFor();
+  await panel.getByRole('rowheader', { name: 'refused' }).first().waitFor();
   await panel.getByText('0:00.0').first().waitFor();
 
   await page.getByRole('tab', { name: 'Diagramm' }).click();

@@ -44,7 +44,9 @@ test('the large button leads a class from its design to a changed cost, and a st
   for (const name of ['Check the price', '4 stars', 'Buy songs for 2 coins', 'Console'])
     await stage.clock.request(() => press(phone, name));
   await stage.clock.pass(TIMEOUT_MS);
-  await errand('stock').getByText(/^(Refused|Unanswered)/).waitFor();
+  await errand('stock')
+    .getByText(/^(Refused|Unanswered)/)
+    .waitFor();
   await phone.reload();
   await errand('card').getByText('Paid. 1 coin left.').waitFor();
   await phone
@@ -55,7 +57,7 @@ test('the large button leads a class from its design to a changed cost, and a st
   await stage.clock.pass(TIMEOUT_MS);
   await heading(wall, 'The shop cannot serve every customer in A.');
   await heading(phone, 'Your node gets no quorum');
-  await phone.getByText('CP errands fail. AP errands still work.').waitFor();
+  await phone.getByText('CP errands are not served. AP errands work.').waitFor();
   await expectAccessible(phone);
 
   await stage.clock.request(() => press(console, 'Heal the network'));

@@ -51,7 +51,7 @@ test('the closing wall, the replay and the report tell the same story', async ()
   await replay
     .getByRole('heading', { name: /^Switching to “etcd” causes 0 conflicts instead of 1/ })
     .waitFor();
-  await replay.getByText('In return: 1 refused or unanswered instead of 0.').waitFor();
+  await replay.getByText('In return: 1 not served instead of 0.').waitFor();
 
   await replay.getByRole('radio', { name: 'Files' }).check();
   const save = replay.getByRole('button', { name: 'Report (HTML)' });

@@ -138,7 +138,7 @@ describe.each(CLASS_SIZES)('with %i students, the wall’s text fits in every st
     await read('cut');
     await room.pass(TIMEOUT_MS);
     await room.sendInRound(() => ({ kind: 'read', stage: 'cut', choice: 'own', number: 2 }));
-    await room.check('cut', 'A gets an old price, or an error.');
+    await room.check('cut', 'A gets an old price, or is not served.');
     await heal(room);
     await room.check('healed', 'The network is healed');
     await stage.clock.until('the replays', () => room.round.content.canReveal);

@@ -91,7 +91,7 @@ test('an unknown outcome has its word, the literal error and what it means', asy
   connection.say('frame', cluster.frame(20_000));
   await tick();
   const history = screen.getByRole('region', { name: 'Your operations' });
-  expect(within(history).getByText('unknown')).toBeDefined();
+  expect(within(history).getByText('unanswered')).toBeDefined();
   expect(within(history).getByText(/etcdserver: request timed out|context deadline exceeded/)).toBeDefined();
   expect(within(history).getByText('We don’t know whether “red” was saved.')).toBeDefined();
   expect(announcements.polite.text).toMatch(/^We don’t know whether “red” was saved\. 1 of 3 nodes answers/);
@@ -154,7 +154,7 @@ test('the end of the class leaves the screen readable, with the way to the repla
   expect(student.phase).toBe('seated');
   const link = await screen.findByRole('link', { name: /^Watch (my|the) class$/ });
   expect(link.getAttribute('href')).toBe(`/replay/${CLASS_ID}`);
-  expect(screen.getByRole('list', { name: 'Chapters' }).textContent).toContain('2 with an unknown outcome');
+  expect(screen.getByRole('list', { name: 'Chapters' }).textContent).toContain('2 unanswered');
   vi.unstubAllGlobals();
   expect(screen.queryByRole('button', { name: 'Write' })).toBeNull();
 });

@@ -181,7 +181,7 @@ test('students get a write confirmed while a read fails, however often they read
   await room.settle(Promise.all(reads));
   await room.until(() => goalAt(2).reached !== null);
   const headline = goalAt(2).reached;
-  expect(headline).toMatch(/^n2’s write of gold was confirmed, but n\d’s read failed\.$/);
+  expect(headline).toMatch(/^n2’s write of gold was confirmed, but n\d’s read was not served\.$/);
 
   await room.playTo('result');
   expect(room.wall.slide.content).toMatchObject({ headline, goal: { reached: 1, clusters: 2 } });

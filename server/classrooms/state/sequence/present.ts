@@ -6,7 +6,7 @@ import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts
 import { isOwnQuestion } from '#shared/teaching/questions/question-events.ts';
 import type { Act, ClassroomState } from '../classroom-state.ts';
 import { isInLobby } from '../plan/act-parts.ts';
-import { stateOf } from '../plan/records.ts';
+import { findRow, stateOf } from '../plan/records.ts';
 import { openPdfOf } from '../plan/slide-pages.ts';
 import { currentMeetingOf, isOfAct, type StoredEntry, type StoredEntryOf } from './stored-sequence.ts';
 
@@ -45,14 +45,14 @@ export function findQuestionEntry(
 /** The entry of the slides, round or lesson on the wall, whether or not a question covers it. */
 export function partEntryOf(state: ClassroomState, entries: readonly StoredEntry[]): StoredEntry | undefined {
   const { plan } = state;
-  const row = plan?.onWall.slides;
-  if (plan === undefined || row === undefined) return actEntryOf(state, entries);
+  const row = plan && findRow(plan, plan.onWall.slides);
+  if (plan === undefined || row?.kind !== 'pause') return actEntryOf(state, entries);
   const open = openPdfOf(plan);
+  // Slides with a PDF have only a title once they were finished without it.
+  const mayBeTitle = open === null || stateOf(plan, row.id) === 'done';
   return entries.findLast((entry) => {
-    if (entry.row !== row) return false;
-    // Slides that were taught by their title may have got their file since.
-    if (entry.kind !== 'pages')
-      return entry.kind === 'slides' && (open === null || stateOf(plan, row) === 'done');
+    if (entry.row !== row.id) return false;
+    if (entry.kind !== 'pages') return entry.kind === 'slides' && entry.title === row.title && mayBeTitle;
     const { hash, first, last } = entry.pdf;
     return hash === open?.pdf.hash && first <= open.page && open.page <= last;
   });

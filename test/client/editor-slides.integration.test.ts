@@ -92,7 +92,7 @@ test('other quorums mark the slides of that run, which say what changed, and lea
     'Write quorum (W) was 2, and is now 3.',
     'Read quorum (R) was 4, and is now 3.',
     'The right answer was “Only the write”, and is now “Only the read”.',
-    'The outcome of “Write blue” at n1 was success, and is now unknown',
+    'The outcome of “Write blue” at n1 was success, and is now unanswered',
   ])
     expect(notice().textContent).toContain(change);
   expect(screen.getByLabelText(/^n1’s request/).value).toMatch(/^Write blue \(W\s=\s3\)$/);

@@ -45,7 +45,7 @@ test('the large button leads a class from its design to a changed cost, and a st
     await stage.clock.request(() => press(phone, name));
   await stage.clock.pass(TIMEOUT_MS);
   await errand('stock')
-    .getByText(/^(Refused|Unanswered)/)
+    .getByText(/Refused\.|Unanswered\./)
     .waitFor();
   await phone.reload();
   await errand('card').getByText('Paid. 1 coin left.').waitFor();

@@ -84,7 +84,8 @@ async function saveFile(page: Page): Promise<string> {
 
 async function expectAnnouncedSize(page: Page, count: number, html: string): Promise<void> {
   const announced = await page.getByText(`With ${count} slides, the file will be about`).innerText();
-  const ratio = (Number(/([\d.]+) MB/.exec(announced)[1]) * 1e6) / Buffer.byteLength(html);
+  const [, amount, unit] = /([\d.]+) (kB|MB)/.exec(announced);
+  const ratio = (Number(amount) * (unit === 'kB' ? 1e3 : 1e6)) / Buffer.byteLength(html);
   expect(Math.abs(ratio - 1)).toBeLessThan(0.06);
 }
 
@@ -166,18 +167,21 @@ test('the file has the slides that were shown in their place, without notes, lat
     .all())
     await question.getByRole('radio').first().check();
   await result.waitFor();
+  const picture = await reader.getByRole('img', { name: 'The picture after the heal' }).boundingBox();
+  expect(picture.height).toBeGreaterThan(100);
   await expectAccessible(reader);
   await photograph(reader, 'file-390');
   await reader.setViewportSize({ width: 1366, height: 768 });
   await photograph(reader, 'file-1366');
 
   await page.goto(new URL(replay, page.url()).href);
-  await page.getByText('The teacher showed their own slides here.').waitFor();
+  await page.getByText('The teacher showed their own slides here.').first().waitFor();
   await photograph(page, 'player-slides', false);
   await page.getByRole('button', { name: 'Question about slide 2' }).click();
-  await page.getByText('That slide is not included here.').waitFor();
+  await page.getByText('That slide is not included here.').first().waitFor();
   await photograph(page, 'player-question', false);
 
+  await live.phone.getByRole('button', { name: 'Back to my screen' }).click();
   await live.phone.getByRole('button', { name: 'Menu' }).click();
   await live.phone.getByRole('button', { name: 'My class', exact: true }).click();
   const own = live.phone.getByRole('listitem').filter({ hasText: 'Question about slide 2' });
@@ -201,11 +205,9 @@ test('a long lecture shows its progress, and can be cancelled', async () => {
   await page.getByRole('button', { name: 'Cancel' }).click();
   expect(await saveFile(page)).not.toContain('data:image');
 
-  const began = Date.now();
   await page.getByLabel(INCLUDE).check();
   await page.getByText(`With ${count} slides`).waitFor({ timeout: 180_000 });
   const html = await saveFile(page);
-  console.log('MEASURED', Date.now() - began, html.length);
   await expectAnnouncedSize(page, count, html);
   expect(html.match(/data:image/g)).toHaveLength(count);
 });

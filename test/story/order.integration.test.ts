@@ -163,7 +163,7 @@ test('each meeting has exactly its own chapters and pages, also one of only slid
   await lecture.playRound();
   await lecture.show('rest', 6);
   await lecture.finish();
-  expect(endingNow().result).toMatchObject({ kind: 'round' });
+  expect(endingNow().result).toMatchObject({ kind: 'round', setup: 'quorum-loss', system: 'etcd (Raft)' });
 
   await lecture.nextWeek();
   await lecture.show('rest', 7, 8);

@@ -1,3 +1,4 @@
+import { locationOf } from '#shared/classroom/recording-id.ts';
 import { isActChapter } from '#shared/story/chapter-scope.ts';
 import type { ActChapter } from '#shared/story/model.ts';
 import type { RunSource } from '#shared/story/run-chapters.ts';
@@ -15,13 +16,10 @@ const PODIUM_PLACES = 3;
 
 /** The class's rounds, lessons and comparisons, as far as they need no recording. */
 export function storedChaptersOf(stored: StorySources['stored']): ActChapter[] {
-  const runOf = (recording: string): RunSource => ({
-    recording,
-    system: '',
-    workload: '',
-    state: 'preparing',
-    review: null,
-  });
+  const runOf = (recording: string): RunSource => {
+    const { system = '', workload = '' } = stored.history.all[locationOf(recording).act - 1]?.played ?? {};
+    return { recording, system, workload, state: 'preparing', review: null };
+  };
   return chaptersOf({ stored, isOver: true, runOf }).filter(isActChapter);
 }
 

@@ -1,6 +1,6 @@
 import { PDF_MEGABYTES_MAX, PDF_NAME_MAX, PDF_PAGES_MAX, type PdfFile } from '#shared/plans/pdf-pages.ts';
 import { t } from './messages.ts';
-import { keepOpen, openPdf } from './open-pdf.ts';
+import { adoptPdf, openPdf } from './open-pdf.ts';
 import type { PdfDocument } from './pdf-document.ts';
 import { PdfError } from './pdf-error.ts';
 import { pdfHashOf } from './pdf-hash.ts';
@@ -32,8 +32,9 @@ export async function importPdf(file: File): Promise<PdfFile> {
     const steps = await pdf.readSteps().catch(() => undefined);
     const hash = pdfHashOf(bytes);
     await keepPdf(hash, bytes, name);
-    keepOpen(hash, Promise.resolve(pdf));
-    return { hash, name, pageCount: pdf.pageCount, ...(steps !== undefined && { steps }) };
+    const { pageCount } = pdf;
+    adoptPdf(hash, pdf);
+    return { hash, name, pageCount, ...(steps !== undefined && { steps }) };
   } catch (error) {
     await pdf.close();
     throw error;

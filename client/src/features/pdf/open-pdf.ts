@@ -20,8 +20,13 @@ export function openStoredPdf(hash: string): Promise<PdfDocument> {
   return opening;
 }
 
-export function keepOpen(hash: string, opening: Promise<PdfDocument>): void {
-  if (opened.get(hash) !== opening) close(hash);
+/** Takes over a PDF that has just been stored. If a page has opened it meanwhile, that one stays, because it may be drawing. */
+export function adoptPdf(hash: string, pdf: PdfDocument): void {
+  if (opened.has(hash)) pdf.close().catch(() => undefined);
+  else keepOpen(hash, Promise.resolve(pdf));
+}
+
+function keepOpen(hash: string, opening: Promise<PdfDocument>): void {
   opened.delete(hash);
   opened.set(hash, opening);
   opening.catch(() => opened.get(hash) === opening && opened.delete(hash));

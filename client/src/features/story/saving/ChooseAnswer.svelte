@@ -3,7 +3,7 @@
   import type { Question } from '../step.ts';
   import { t } from './messages.ts';
 
-  /** A question for a reader who was not there. It needs no script: `StoryDocument` hides what follows until one is ticked. */
+  /** A question for a reader who was not there. It needs no script: the file's style hides what follows until one is ticked. */
   const { question }: { readonly question: Question } = $props();
 
   const { number, text, rule, choices, textScope: scope } = $derived(question);

@@ -10,7 +10,7 @@
   import SlideFigure from './SlideFigure.svelte';
   import SlideRun from './SlideRun.svelte';
 
-  /** Chapters with all their steps, one below the other and at rest, for a file. `asksReader`: a chapter stops at each question until the reader has chosen an answer. */
+  /** Chapters with all their steps, one below the other and at rest, for a file. `asksReader`: each question gets a sheet on which the reader chooses an answer. */
   type Props = {
     readonly sections: readonly Section[];
     readonly asksReader: boolean;
@@ -116,13 +116,5 @@
   }
   .sheet {
     break-inside: avoid;
-  }
-  /* Paper has nothing to tick. */
-  @media screen {
-    @supports selector(:has(a)) {
-      .asks:not(:has(:global(:checked))) ~ .sheet {
-        display: none;
-      }
-    }
   }
 </style>

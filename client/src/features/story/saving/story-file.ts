@@ -13,11 +13,14 @@ import type { LoadedStory } from '../story-loader.svelte.ts';
 
 export { SavedJourneys } from './saved-journeys.ts';
 
+/** What follows a question is hidden only here, because pictures must be visible while they are measured. Paper has nothing to tick. */
 const PAGE_STYLE = `
 @page { margin: 15mm; }
 main { max-width: 34rem; margin: 0 auto; padding: 1rem 0.75rem 3rem; }
 main > p, footer { margin-top: 0.6rem; overflow-wrap: anywhere; }
 main > section { margin-top: 2.4rem !important; }
+main > section + p { margin-top: 2.4rem; }
+@media screen { .asks:not(:has(:checked)) ~ .sheet { display: none; } }
 footer { margin-top: 2rem; color: var(--ink-soft); font-size: 0.85rem; }
 `;
 
@@ -47,6 +50,11 @@ export async function storyFile(
   for (const lesson of story.chapters.filter(hasOwnLanguage))
     parts.push(await renderLesson(loaded, lesson, asksReader));
   const chapters = new Map(parts.flatMap((part) => [...part.chapters]));
+  const firstRound = sections.find(({ chapter }) => chapter?.kind === 'round');
+  const body = sections.flatMap((section) => [
+    ...(section === firstRound ? [`<p>${escape(storyText('intro.canvas'))}</p>`] : []),
+    chapters.get(section.id) ?? '',
+  ]);
   const style = styleFor(parts);
   const title = handout?.title ?? storyText(own === null ? 'theClass' : 'myClass');
   const opened = new Date(story.opened ?? NaN);
@@ -69,8 +77,7 @@ export async function storyFile(
 <main>
 <h1>${escape(title)}</h1>
 <p><b>${byline.join(' · ')}</b></p>
-${story.chapters.some(({ kind }) => kind === 'round') ? `<p>${escape(storyText('intro.canvas'))}</p>` : ''}
-${sections.map(({ id }) => chapters.get(id) ?? '').join('\n')}
+${body.join('\n')}
 <footer>${escape(t('footer'))}</footer>
 </main>
 </body>

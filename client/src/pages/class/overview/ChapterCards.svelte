@@ -20,6 +20,7 @@
   } from './chapter-text.ts';
   import ChapterPicture from './ChapterPicture.svelte';
   import Miniature from './Miniature.svelte';
+  import SlidesSymbol from './SlidesSymbol.svelte';
 
   /** A card for each round, lesson, comparison, run of slides and own question, which opens the player there. Only the teacher has `scores`. */
   type Props = {
@@ -41,7 +42,8 @@
   {#each sections as section (section.id)}
     {const { id, chapter, textScope, questions } = $derived(section)}
     {#if chapter?.kind === 'slides'}
-      <li class="card slides">
+      <li class="card">
+        <Thumbnail><SlidesSymbol /></Thumbnail>
         <div class="v-stack contained gap-1 break-anywhere text-s">
           {@render heading(storyText('title.slides'), section.title, undefined, id)}
         </div>
@@ -116,7 +118,7 @@
     inset: 0;
   }
   @media (max-width: 36rem) {
-    li:not(.slides) {
+    li {
       grid-template-columns: 36% minmax(0, 1fr);
     }
   }

@@ -21,6 +21,7 @@
   /** Saves one meeting's story as a file. The teacher's slides leave this browser only if the teacher asks for that. */
   const { classId, meeting }: { readonly classId: string; readonly meeting: HeldMeeting } = $props();
 
+  const KILOBYTE = 1000;
   const MEGABYTE = 1_000_000;
 
   let includesSlides = $state(false);
@@ -58,8 +59,9 @@
       () => import('#client/src/features/story/saving/story-file.ts'),
     );
     const { html } = await writer.storyFile(loaded, new writer.SavedJourneys(), measured);
-    const unit = { style: 'unit', unit: 'megabyte', maximumSignificantDigits: 2 } as const;
-    return (new Blob([html]).size / MEGABYTE).toLocaleString(currentLanguage(), unit);
+    const { size } = new Blob([html]);
+    const [unit, amount] = size < MEGABYTE ? ['kilobyte', size / KILOBYTE] : ['megabyte', size / MEGABYTE];
+    return amount.toLocaleString(currentLanguage(), { style: 'unit', unit, maximumSignificantDigits: 2 });
   }
 </script>
 

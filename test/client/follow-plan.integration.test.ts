@@ -59,6 +59,10 @@ test.each([
   expect(planned.button.label).toBe('Next: your slides');
 });
 
+/** For each meeting, the first and the last page of each run that its file may include. */
+const pagesIn = (meetings) =>
+  meetings.map(({ entries }) => entries.flatMap(({ pdf }) => (pdf ? [[pdf.first, pdf.last]] : [])));
+
 test('without its PDF, a lecture goes on by titles, and no page of those counts as shown', async () => {
   const planned = await PlannedClass.open(planOf([slides('a', 1, 5), question('q'), slides('b', 6, 9)]));
   await planned.press();
@@ -81,10 +85,10 @@ test('without its PDF, a lecture goes on by titles, and no page of those counts 
   await planned.press();
   expect(statesOf(planned)).toEqual(['done', 'done', 'done']);
   const { meetings } = await planned.room.settle(planned.classroom.fetchOverview());
-  expect(meetings.flatMap((meeting) => meeting.slides ?? [])).toEqual([
-    { act: 1, title: 'Slides a', pages: { first: 1, last: 5 } },
-    { act: 1, title: 'Slides b' },
-  ]);
+  expect(pagesIn(meetings)).toEqual([[[1, 5]]]);
+  expect(planned.room.classroom.stored.sequence.entries).toContainEqual(
+    expect.objectContaining({ kind: 'slides', title: 'Slides b' }),
+  );
 });
 
 test('slides that are left midway resume after the furthest page that was shown, also after being left out', async () => {
@@ -110,9 +114,7 @@ test('slides that are left midway resume after the furthest page that was shown,
   await start(0);
   expect([classroom.slides.open.page, classroom.plan.standing.teachingPlan]).toEqual([4, plan]);
   const { meetings } = await planned.room.settle(classroom.fetchOverview());
-  expect(meetings.flatMap((meeting) => meeting.slides ?? [])).toMatchObject([
-    { pages: { first: 1, last: 4 } },
-  ]);
+  expect(pagesIn(meetings)).toEqual([[[1, 4]]]);
 });
 
 test.each([
@@ -444,5 +446,9 @@ test('Finish for today shows this meeting’s comparison and most missed questio
     /1 of 1 missed this Question c <b>\? Decoy.*K7M-2QD/,
   );
   const { meetings } = await planned.room.settle(classroom.fetchOverview());
-  expect(meetings.map(({ slides }) => slides)).toEqual([[{ act: 1, title: 'Slides a' }], undefined]);
+  const slidesEntry = planned.room.classroom.stored.sequence.entries.find(({ kind }) => kind === 'slides');
+  expect(meetings.map(({ entries }) => entries.some(({ id }) => id === slidesEntry.id))).toEqual([
+    true,
+    false,
+  ]);
 });

@@ -125,7 +125,7 @@ test('a late teacher leaves out parts, ends on what the class learned, and sends
   await reader.getByRole('heading', { name: PLAN.title, level: 1 }).waitFor();
   await reader.getByText(`slides, not in this file: ${SLIDES}`).waitFor();
   await photograph(reader, 'file');
-  const answer = reader.locator('section').getByText('How the class voted').first();
+  const answer = reader.locator('section').getByText('After the heal').first();
   await expectNow(answer.isVisible()).toBe(false);
   await reader.getByRole('radio').first().check();
   await answer.waitFor();

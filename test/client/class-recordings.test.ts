@@ -24,3 +24,15 @@ test('the recording from which a class continues next week cannot be deleted, bu
     CLASS_ID,
   ]);
 });
+
+test('the cluster in which students waited during slides is not named after a round', async () => {
+  const [listed] = shipped('recordings').recordings;
+  vi.stubGlobal('fetch', async () =>
+    Response.json({ recordings: [{ ...listed, id: CLASS_ID }], next: null }),
+  );
+  const summary = { ...shipped('class'), id: CLASS_ID, recordings: 1 };
+  const chapters = [{ kind: 'slides', id: '1-slides-1', act: 1, title: '', slides: null, questions: [] }];
+  const { container } = render(ClassRecordings, { summary, room: null, chapters, onchanged() {} });
+  await screen.findAllByText('During slides and questions');
+  expect(container.textContent).not.toContain('Round 1');
+});

@@ -86,7 +86,7 @@ test('without its PDF, a lecture goes on by titles, and no page of those counts 
   expect(statesOf(planned)).toEqual(['done', 'done', 'done']);
   const { meetings } = await planned.room.settle(planned.classroom.fetchOverview());
   expect(pagesIn(meetings)).toEqual([[[1, 5]]]);
-  expect(planned.room.classroom.stored.sequence.entries).toContainEqual(
+  expect(planned.classroom.sequence.entries).toContainEqual(
     expect.objectContaining({ kind: 'slides', title: 'Slides b' }),
   );
 });
@@ -446,7 +446,7 @@ test('Finish for today shows this meeting’s comparison and most missed questio
     /1 of 1 missed this Question c <b>\? Decoy.*K7M-2QD/,
   );
   const { meetings } = await planned.room.settle(classroom.fetchOverview());
-  const slidesEntry = planned.room.classroom.stored.sequence.entries.find(({ kind }) => kind === 'slides');
+  const slidesEntry = planned.classroom.sequence.entries.find(({ kind }) => kind === 'slides');
   expect(meetings.map(({ entries }) => entries.some(({ id }) => id === slidesEntry.id))).toEqual([
     true,
     false,

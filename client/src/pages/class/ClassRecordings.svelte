@@ -46,7 +46,10 @@
 
   function titleOf(recording: ListedRecording): string {
     if (recording.lesson !== null) return recording.lesson.title;
-    const chapter = chapters.filter(isActChapter).find(({ act }) => act === recording.act);
+    const told = chapters.filter(({ act }) => act === recording.act);
+    const chapter = told.find(isActChapter);
+    // The cluster in which students waited was set up for a round, but is none.
+    if (chapter === undefined && told.length > 0) return t('recording.waiting');
     const named = READY_SETUPS.find(({ id }) => id === recording.setup) ?? canvasSetupOf(recording);
     const setup = chapter !== undefined && 'setup' in chapter ? chapter.setup : named?.id;
     const title = setup == null ? t('freePlay') : roundTitle(setup, chapter?.paintingSteps);

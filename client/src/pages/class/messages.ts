@@ -63,6 +63,7 @@ export const t = defineMessages({
   'recording.nodes': '{count, plural, one {# node} other {# nodes}}',
   'recording.clusters': '{title}: {count, number} clusters',
   'recording.cluster': '{title}, cluster {cluster}',
+  'recording.waiting': 'During slides and questions',
   'recording.idle': 'Recordings in which nothing happened',
   'recording.download': 'Download',
 

@@ -30,7 +30,7 @@ test('the live class leads to Three regions with the same students', async () =>
 
   await live.press('Overview');
   await live.button(page, `Lesson: ${english[UNITS.core[1]].title} · To come`).waitFor();
-  await live.press('More: Live round: Losing the quorum');
+  await live.press('More: Live round: Round 1: Losing the quorum');
   await live.press('Again');
   for (const screen of [page, phone]) await live.shows(screen, 'Losing the quorum');
   await live.shows(wall, 'Painting together');

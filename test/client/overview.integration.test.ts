@@ -176,6 +176,18 @@ test('last week’s round is a recap in three presses, and starting a part ends 
   expect(overview.moves).toEqual(['Again']);
 });
 
+test('a part from outside the plan has its tile, and the overview leads to the catalogue', async () => {
+  const planned = await PlannedClass.open(planOf([lesson('a', SHORT_LESSONS[1])]));
+  const { classroom } = planned;
+  const overview = new OverviewPage(planned);
+  await planned.settle(classroom.plan.give(SHORT_LESSONS[0]));
+  await planned.press();
+  await overview.open();
+  expect(overview.tiles()).toEqual([`${LESSON} · On the wall`, expect.stringMatching(/To come$/)]);
+  await overview.press('Another round or lesson…');
+  expect([classroom.overlay, overview.isOpen]).toEqual(['lessons', false]);
+});
+
 test('what was shown for an earlier plan does not take the moves of a row with the same ID', async () => {
   const planned = await PlannedClass.open(planOf([question('a')]));
   const overview = new OverviewPage(planned);

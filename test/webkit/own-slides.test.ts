@@ -39,6 +39,9 @@ test('a console in WebKit draws a page with a photograph as pdftoppm does', asyn
     await browser.press(/^Next slide$/);
   }
   await browser.waitFor(SHOWS_PAGE, 3);
+  await browser.press(/^Overview$/);
+  await browser.waitFor(`return document.querySelector('[data-slide="12"] [data-drawn]') !== null`);
+  await browser.press(/^Back to “Slide 3”$/);
   expect(await browser.errors()).toEqual([]);
 
   await browser.open(

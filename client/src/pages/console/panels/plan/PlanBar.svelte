@@ -84,6 +84,10 @@
     gap: 3px;
     height: 0.6rem;
   }
+  /* Directly below a round's steps, the bar would look like more of them. */
+  :global(ol) + section .bar {
+    order: 1;
+  }
   span {
     flex: 0 1 0;
     border-radius: 3px;

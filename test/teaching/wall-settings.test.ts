@@ -31,7 +31,14 @@ test.each([true, false])(
     const { id } = room.classroom;
     const { sides } = room.medium;
     const current = JSON.parse(serializeClassroomFile(parseClassroomFile(sides.get(id), id)));
-    const file = { ...current, version: 3, lessons: undefined, highestPerson: undefined, plan: undefined };
+    const file = {
+      ...current,
+      version: 3,
+      lessons: undefined,
+      sequence: undefined,
+      highestPerson: undefined,
+      plan: undefined,
+    };
     file.acts[1].canvas.skipsMotion = skipsMotion;
     sides.set(id, JSON.stringify(file));
     await room.restart('kill');

@@ -56,7 +56,14 @@ test('a stored merge that handed out every cell finishes by the rule', async () 
   const { id } = room.classroom;
   const { sides } = room.medium;
   const current = JSON.parse(serializeClassroomFile(parseClassroomFile(sides.get(id), id)));
-  const file = { ...current, version: 3, lessons: undefined, plan: undefined, highestPerson: undefined };
+  const file = {
+    ...current,
+    version: 3,
+    lessons: undefined,
+    sequence: undefined,
+    plan: undefined,
+    highestPerson: undefined,
+  };
   file.acts[0].cellMerge.handsOutAll = true;
   sides.set(id, JSON.stringify(file));
   await room.restart('kill');

@@ -149,6 +149,8 @@ test('a slide with steps has one tile, which shows its last step that the class 
   expect(pageOnWall(planned)).toBe(3);
   await overview.press(/^Slide 3/, 'Skip to here');
   expect(pageOnWall(planned), 'a slide begins at its first step').toBe(8);
+  await overview.press(/^Slide 2/);
+  expect(pageOnWall(planned), 'its later steps were never shown').toBe(5);
 });
 
 test('last week’s round is a recap in three presses, and starting a part ends the look back', async () => {

@@ -202,3 +202,18 @@ test('what the sequence has forgotten is still told, by its act', async () => {
   expect(titlesOf(sections).toSorted()).toEqual(['Question', ROUND, 'Slides rest · Slide 5']);
   expect(titlesOf(sections).at(-1)).toBe('Slides rest · Slide 5');
 });
+
+test('last week’s round is no part of a meeting that begins with another plan', async () => {
+  const lecture = await Lecture.open();
+  const { room } = lecture;
+  await lecture.playRound();
+  await lecture.finish();
+  await lecture.nextWeek();
+  const plan = parsePlan({ version: 3, id: 'next', title: 'Next week', items: [slides('new', 1, 2)] });
+  await room.settle(room.classroom.instructorActions.setPlan(plan, { restarts: false }));
+  await lecture.show('new');
+  expect(overviewIn(room.classroom.stored).meetings).toMatchObject([
+    { plan: { id: 'mine' }, entries: [{}] },
+    { plan: { id: 'next' }, entries: [{ pdf: { first: 1 } }] },
+  ]);
+});

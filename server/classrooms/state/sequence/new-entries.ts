@@ -55,7 +55,9 @@ function withAct(before: ClassroomState, state: ClassroomState, at: number): Sto
   const { sequence, acts, plan } = state;
   const act = acts.at(-1);
   if (act === undefined || isWaiting(state)) return sequence;
-  const hasMovedOn = actProgressOf(before) !== actProgressOf(state);
+  // Another plan takes its row from last week's result, which does not move that on.
+  const hasLostRow = before.plan?.onWall.act !== undefined && plan?.onWall.act === undefined;
+  const hasMovedOn = actProgressOf(hasLostRow ? { ...before, plan } : before) !== actProgressOf(state);
   const isUncovered = ownQuestionOf(state) === null && actEntryOf(state, sequence.entries) === undefined;
   if (!hasMovedOn && !isUncovered) return sequence;
 

@@ -138,7 +138,7 @@ test('a lecture with a question between its slides goes on with a hidden console
   const second = await opened.page(opened.room.consoleUrl, LAPTOP);
   await slideOn(second, 5);
   for (const number of [6, 7, 8]) {
-    await press(second, 'Next slide');
+    await press(second, number === 6 ? 'Return to “Slide 6”' : 'Next slide');
     await slideOn(wall, number);
   }
   const fetched = await phone.evaluate<string>(

@@ -67,7 +67,7 @@ describe('a card', () => {
     phone.cluster.command({ kind: 'operate', node: 'n2', operation: card.request });
     await phone.runUntil(20_000);
     expect(known()).toMatch(
-      /Paint it red, unknown.*We don’t know whether “red” was saved.*1 of 3 nodes answers/s,
+      /Paint it red, unanswered.*We don’t know whether “red” was saved.*1 of 3 nodes answers/s,
     );
     await tap('Inside your node');
     expect(text()).toMatch(/timed out|deadline exceeded/);

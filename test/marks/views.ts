@@ -142,8 +142,8 @@ export function expectFilledCourse(table: MarksTable, diary: Diary, day: string 
 }
 
 export function expectOverview({ meetings, scores, missed }: ClassOverview, diary: Diary): void {
-  // The class was opened before the term, with nobody there.
-  expect(meetings.slice(1).map(({ students }) => students)).toEqual(
+  // The class was opened before the term, with nobody there, which is no meeting.
+  expect(meetings.map(({ students }) => students)).toEqual(
     diary.meetings.map(({ there }) => diary.rows.filter((row) => row.some((one) => there.has(one))).length),
   );
   const columns = diary.columnsOn(null).filter(({ asking }) => diary.rightChoicesOf(asking).length > 0);

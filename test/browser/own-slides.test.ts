@@ -165,7 +165,9 @@ test('a lecture with a question between its slides goes on with a hidden console
   await phone.getByText(WHY).waitFor();
   await leadOn(second, 'Next: your slides', () => slideOn(wall, 9));
   await press(second, 'Back');
-  await slideOn(wall, 8);
+  await wall.getByText(WHY).waitFor();
+  await press(second, 'Back');
+  await wall.getByRole('heading', { name: 'Slide 8' }).waitFor();
 
   await press(second, 'Ask about this slide');
   await second.getByLabel('Question', { exact: true }).fill('Is this clear?');
@@ -175,10 +177,11 @@ test('a lecture with a question between its slides goes on with a hidden console
   await wall.getByRole('heading', { name: 'Is this clear?' }).waitFor();
   await slideOn(wall, 8);
   await press(second, 'Back to your slides');
+  await slideOn(wall, 9);
 
   // No console has the file now.
   await page.close();
-  for (let count = 0; count < 5; count++) await press(second, 'Next slide');
+  for (let count = 0; count < 4; count++) await press(second, 'Next slide');
   await wall.getByRole('main').getByText('Leaders and backups').waitFor();
   await second.getByText('This browser doesn’t have “lecture.pdf”').waitFor();
   await chooseFile(second, 'Choose the PDF…', pdfPath('200-pages'));

@@ -1,7 +1,10 @@
-import { onTestFinished } from 'vitest';
+import { onTestFinished, vi } from 'vitest';
 import { strokeLabelOf } from '#client/src/pages/student/canvas/label/stroke-label.ts';
 import { ownStrokesOf } from '#client/src/pages/student/canvas/node/own-strokes.ts';
 import { rivalsOf } from '#client/src/pages/student/canvas/node/rivals.ts';
+import { screenOf } from '#client/src/pages/student/canvas/phase-screens.ts';
+import { MODES } from '#client/src/pages/student/modes/modes.ts';
+import { closingScreens } from '#client/src/pages/student/node/cards.ts';
 import { loadLabels } from '#client/src/pages/student/node/message-labels.ts';
 import { loadRunner } from '#client/src/pages/student/parts.ts';
 import { currentSituation } from '#client/src/pages/student/round/band/current-situation.ts';
@@ -23,6 +26,12 @@ export const GROUPS = { A: ['n1', 'n2', 'n3'], B: ['n4', 'n5', 'n6', 'n7'] };
 
 const groupOf = (node: string) => (GROUPS.A.includes(node) ? 'A' : 'B');
 const painterAt = (node: string) => node.replace('n', 'p');
+
+/** Loads the canvas with its reveal, as a phone has done by the time that a round ends. */
+export async function loadCanvasScreens(): Promise<void> {
+  await Promise.all([MODES.load('canvas'), closingScreens()]);
+  await vi.waitUntil(() => screenOf('reveal'));
+}
 
 /** A student's state at one node, which gets that node's inputs as the server would send them. */
 export class CanvasPhone {

@@ -1,12 +1,11 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { MODES } from '#client/src/pages/student/modes/modes.ts';
 import Student from '#client/src/pages/student/Student.svelte';
-import { CanvasCluster } from './canvas-phone-support.ts';
+import { CanvasCluster, loadCanvasScreens } from './canvas-phone-support.ts';
 import { QUESTION } from './phone-support.ts';
 
-beforeAll(() => MODES.load('canvas'));
+beforeAll(loadCanvasScreens);
 
 async function open(system: string, node = 'n1') {
   const cluster = new CanvasCluster(system);

@@ -2,15 +2,14 @@ import { render, screen, within } from '@testing-library/svelte';
 import { tick } from 'svelte';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { spokenPicture } from '#client/src/pages/student/node/cards.ts';
-import { MODES } from '#client/src/pages/student/modes/modes.ts';
 import ReadButton from '#client/src/pages/student/reads/ReadButton.svelte';
 import ErrandRow from '#client/src/pages/student/shop/ErrandRow.svelte';
 import Student from '#client/src/pages/student/Student.svelte';
 import { announce, announcements } from '#client/src/ui/announce.svelte.ts';
 import { SETTLE_MS } from '#client/src/ui/narration.ts';
-import { CanvasCluster } from './canvas-phone-support.ts';
+import { CanvasCluster, loadCanvasScreens } from './canvas-phone-support.ts';
 
-beforeAll(() => Promise.all([MODES.load('canvas'), spokenPicture()]));
+beforeAll(() => Promise.all([loadCanvasScreens(), spokenPicture()]));
 beforeEach(() => void vi.spyOn(announcements, 'say'));
 afterEach(() => void vi.restoreAllMocks());
 

@@ -9,12 +9,13 @@ export const PHONE_CHUNKS: Rolldown.CodeSplittingGroup[] = [
     name: 'replica-support',
     test: /shared.(systems.common.(step-context|data-viewer|hubs.[\w-]+)|base.memoize|sim.protocol|workloads.programs)\.ts$/,
   },
-  // What the phone's modes share: all of them, and lessons with free play. Every board explains its result,
-  // and the shop must not load the canvas for that.
+  // What the phone's modes share: all of them, and lessons with free play.
   {
     name: 'node-panel',
-    test: /(pages.student.(frame.Notices|round.(RoundPage|RoundFrame|UndeliveredNotice)|question.FreePlayQuestion|node.card.NodeCard)|features.boards.review.(reason-text|Why)|analysis.network.kinds)\.(ts|svelte)$/,
+    test: /pages.student.(frame.Notices|round.(RoundPage|RoundFrame)|node.card.NodeCard)\.svelte$/,
   },
+  // The canvas and the shop load a question's card after their first screen.
+  { name: 'question', test: /pages.student.question.(FreePlayQuestion|QuestionCard)\.svelte$/ },
   // Every round has the band, except free play.
   { name: 'band', test: /pages.student.round.band\b/ },
   {

@@ -3,6 +3,7 @@ import type { Choice, Mirror, PackedSeat } from '#shared/engine/api.ts';
 import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import { playedBy } from '#shared/engine/released.ts';
 import { SeatedNode } from '#shared/engine/seated.ts';
+import type { ClusterKind } from '#shared/round/ready-form.ts';
 import { isNative } from '#shared/workloads/definition.ts';
 import loaders from '#shared/workloads/index.ts?loaders';
 import type { Workload } from '#shared/workloads/workload.ts';
@@ -31,6 +32,11 @@ export async function loadRunner(engine: number, choice: Choice): Promise<Runner
   const runner = number === ENGINE_NUMBER ? await ownRunner(choice) : await otherRunner(number);
   loaded.set(nameOf(engine, choice), runner);
   return runner;
+}
+
+/** Loads a runner before a seat asks for it. It never rejects, because the seat tries again and reports a failure. */
+export async function preloadRunner({ system, workload }: ClusterKind): Promise<void> {
+  await loadRunner(ENGINE_NUMBER, { system, workload, knobs: {}, nodes: [] }).catch(() => undefined);
 }
 
 async function ownRunner(choice: Choice): Promise<Runner> {

@@ -1,14 +1,15 @@
 import { REGIONS_SETUPS } from '#shared/boards/canvas/regions/setups.ts';
 import { CANVAS_SETUPS } from '#shared/boards/canvas/setups.ts';
-import { ENGINE_NUMBER } from '#shared/engine/number.ts';
 import type { ClusterKind } from '#shared/round/ready-form.ts';
 import { isSolo } from '#client/src/ui/site.ts';
 import {
+  canvasVote,
   closingScreens,
   decisionScreen,
   exerciseCard,
   insideCanvas,
   insideShop,
+  laterShopScreens,
   myClass,
   plainResult,
   proposalForm,
@@ -19,41 +20,42 @@ import {
 import { knowledgeFigure } from './lesson/load-knowledge.ts';
 import { loadLabels } from './node/message-labels.ts';
 import { MODES, type ModeName } from './modes/modes.ts';
-import { loadRunner } from './parts.ts';
+import { preloadRunner } from './parts.ts';
 
 type Load = () => Promise<unknown>;
 
-function systemLoad({ system, workload }: ClusterKind): Load {
-  return () => loadRunner(ENGINE_NUMBER, { system, workload, knobs: {}, nodes: [] });
+function systemLoad(cluster: ClusterKind): Load {
+  return () => preloadRunner(cluster);
 }
 
 /** Begins to load the screens and the system of a round, before the class has said that it plays them. */
 export function loadForRound(mode: ModeName, cluster: ClusterKind): void {
   MODES.get(mode);
-  // The screen that needs the system tries again, and reports a failure.
-  systemLoad(cluster)().catch(() => undefined);
+  void preloadRunner(cluster);
 }
 
 /** What a cue in each activity can make every phone load, in the order in which a class needs it. */
 const LOADS: Readonly<Record<ModeName, readonly Load[]>> = {
   canvas: [
+    canvasVote,
+    closingScreens,
     insideCanvas,
     loadLabels,
     spokenPicture,
     ...CANVAS_SETUPS.map(systemLoad),
-    closingScreens,
     myClass,
   ],
   regions: [
+    canvasVote,
+    closingScreens,
     insideCanvas,
     loadLabels,
     spokenPicture,
     ...REGIONS_SETUPS.map(systemLoad),
-    closingScreens,
     myClass,
   ],
   reads: [loadLabels, myClass],
-  shop: [insideShop, loadLabels, myClass],
+  shop: [laterShopScreens, insideShop, loadLabels, myClass],
   case: [loadLabels, myClass],
   repeat: [loadLabels, myClass],
   challenge: [myClass],

@@ -5,10 +5,9 @@
   import LoadFailed from '#client/src/ui/LoadFailed.svelte';
   import type { ScreenProps } from '../modes/mode.ts';
   import RoundPage from '../round/RoundPage.svelte';
-  import { spokenPicture } from '../node/cards.ts';
+  import { canvasVote, spokenPicture } from '../node/cards.ts';
   import { screenOf } from './phase-screens.ts';
   import type { PhaseScreen } from './screen.ts';
-  import VoteScreen from './VoteScreen.svelte';
 
   /** The shared canvas on a phone. It draws its own node's copy, and learns the rest only at the reveal. */
   type Props = ScreenProps & {
@@ -32,11 +31,17 @@
 </script>
 
 <RoundPage {student} {nodeView} {onnode} {view} {hasRequests} {hasBand}>
-  {#snippet vote(question)}<VoteScreen {question} voting={student.voting} />{/snippet}
+  {#snippet vote(question)}
+    {#await canvasVote() then { VoteScreen }}
+      <VoteScreen {question} voting={student.voting} />
+    {:catch}
+      <p role="alert">{common('loadFailed')}</p>
+    {/await}
+  {/snippet}
   {#snippet screen(inside)}
     {#if Screen === 'failed'}
       <LoadFailed />
-    {:else if view !== null}
+    {:else if Screen !== null && view !== null}
       {const cells = $derived(cellsIn([nodeView.view], view.picture))}
       {#key view.picture.number}
         <Screen {student} {nodeView} {view} {cells} {inside} />

@@ -2,13 +2,13 @@ import type { CanvasPhase } from '#shared/boards/canvas/round.ts';
 import { LazyTable } from '#client/src/net/lazy-table.svelte.ts';
 import { closingScreens } from '../node/cards.ts';
 import PaintScreen from './PaintScreen.svelte';
-import ResultScreen from './ResultScreen.svelte';
 import type { PhaseScreen } from './screen.ts';
 
-type ClosingScreen = 'drop-out' | 'merge' | 'comparison';
+type ClosingScreen = 'drop-out' | 'result' | 'merge' | 'comparison';
 
 const CLOSING_SCREENS = new LazyTable<ClosingScreen, PhaseScreen>({
   'drop-out': async () => (await closingScreens()).DropOutScreen,
+  result: async () => (await closingScreens()).ResultScreen,
   merge: async () => (await closingScreens()).MergeScreen,
   comparison: async () => (await closingScreens()).ComparisonScreen,
 });
@@ -21,15 +21,15 @@ const PHASE_SCREENS: Readonly<Record<CanvasPhase, PhaseScreen | ClosingScreen>> 
   predict: PaintScreen,
   paint: PaintScreen,
   'catch-up': PaintScreen,
-  reveal: ResultScreen,
+  reveal: 'result',
   merge: 'merge',
   'auto-merge': 'merge',
   compare: 'comparison',
 };
 
-/** The plain picture, or the round's result, stands in until a later screen has loaded. Reactive. */
-export function screenOf(phase: CanvasPhase): PhaseScreen | 'failed' {
+/** Null while a later screen loads, except that the plain picture stands in for the drop-out. Reactive. */
+export function screenOf(phase: CanvasPhase): PhaseScreen | 'failed' | null {
   const screen = PHASE_SCREENS[phase];
   if (typeof screen !== 'string') return screen;
-  return CLOSING_SCREENS.get(screen) ?? (screen === 'drop-out' ? PaintScreen : ResultScreen);
+  return CLOSING_SCREENS.get(screen) ?? (screen === 'drop-out' ? PaintScreen : null);
 }

@@ -26,8 +26,8 @@ export type NodeMode = {
   readonly badgeOf?: (nodeView: OwnNodeView) => RoleBadge;
   /** The name of the student's team, while the clusters play as teams. */
   readonly teamOf?: (student: StudentState) => string | null;
-  /** Rewords a question of the activity's own, whose stored text is English, as its screen shows it. */
-  readonly wordQuestion?: (question: QuestionView, student: StudentState) => QuestionView;
+  /** Rewords a question of the activity's own, whose stored text is English, as its screen shows it. Null while the words load. */
+  readonly wordQuestion?: (question: QuestionView, student: StudentState) => QuestionView | null;
   /** Names the activity's current step. A new step brings the student back to `Screen`. */
   readonly stepOf?: (student: StudentState) => string | null;
 };

@@ -28,7 +28,8 @@
   const nodeView = $derived(moment?.nodeView ?? seat.nodeView);
   const ownNode = $derived(student.isBeforeFirstRound ? null : nodeView);
   const question = $derived(
-    voting.question && (mode?.wordQuestion?.(voting.question, student) ?? voting.question),
+    voting.question &&
+      (mode?.wordQuestion === undefined ? voting.question : mode.wordQuestion(voting.question, student)),
   );
   const focus = $derived(
     student.ended || mode === null ? null : focusOf(lesson.activity, question, foreground),

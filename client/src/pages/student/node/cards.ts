@@ -1,7 +1,11 @@
 import { retryLoad } from '#client/src/ui/retry-load.ts';
 import { withTranslation } from '#client/src/net/with-translation.ts';
 
-export const closingScreens = () => withTranslation('canvas', () => import('../canvas/closing-screens.ts'));
+export const canvasVote = () =>
+  retryLoad(() => withTranslation('canvas', () => import('../canvas/vote-parts.ts')));
+
+export const closingScreens = () =>
+  retryLoad(() => withTranslation('canvas', () => import('../canvas/closing-screens.ts')));
 
 export const decisionScreen = () =>
   retryLoad(() => withTranslation('decision', () => import('../decision/DecisionScreen.svelte')));
@@ -33,6 +37,9 @@ export const plainResult = () =>
   retryLoad(() => withTranslation('plain', () => import('../plain/result/ResultScreen.svelte')));
 
 export const seatMenu = () => import('../frame/SeatMenu.svelte');
+
+export const laterShopScreens = () =>
+  retryLoad(() => withTranslation('shop', () => import('../shop/later-screens.ts')));
 
 export const slideViewer = () =>
   retryLoad(() => withTranslation('slide', () => import('../slide/SlideViewer.svelte')));

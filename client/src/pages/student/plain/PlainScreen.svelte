@@ -7,6 +7,7 @@
   import type { ScreenProps } from '../modes/mode.ts';
   import { plainResult, proposalForm } from '../node/cards.ts';
   import FreePlayQuestion from '../question/FreePlayQuestion.svelte';
+  import QuestionCard from '../question/QuestionCard.svelte';
   import RoundPage from '../round/RoundPage.svelte';
   import { t } from '../messages.ts';
   import PlayScreen from './PlayScreen.svelte';
@@ -38,6 +39,7 @@
     view={view ?? { phase: 'warm-up' }}
     hasRequests={view?.content.hasRequests === true}
   >
+    {#snippet vote(question)}<QuestionCard {question} voting={student.voting} />{/snippet}
     {#snippet screen(inside)}
       {#if merge !== null}
         {#await proposalForm() then { default: ProposalForm }}

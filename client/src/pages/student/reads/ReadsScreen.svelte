@@ -2,6 +2,7 @@
   import { CHOICES, READS_MAX, ReadsRequest, stageOf } from '#shared/boards/reads/model.ts';
   import { takesRequests } from '#shared/round/phases.ts';
   import type { ScreenProps } from '../modes/mode.ts';
+  import QuestionCard from '../question/QuestionCard.svelte';
   import Band from '../round/band/Band.svelte';
   import { currentSituation } from '../round/band/current-situation.ts';
   import NodeCard from '../node/card/NodeCard.svelte';
@@ -34,6 +35,7 @@
   hasBand={view?.content.result === null && view.phase !== 'predict'}
   hasRequests={(view?.content.result?.reads.length ?? 0) > 0}
 >
+  {#snippet vote(question)}<QuestionCard {question} voting={student.voting} />{/snippet}
   {#snippet screen(inside)}
     {#if view !== null}
       {const { phase, number, content } = $derived(view)}

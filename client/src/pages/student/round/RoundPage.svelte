@@ -5,7 +5,6 @@
   import Button from '#client/src/ui/Button.svelte';
   import Notices from '../frame/Notices.svelte';
   import type { ScreenProps } from '../modes/mode.ts';
-  import QuestionCard from '../question/QuestionCard.svelte';
   import { vibrate } from '../state/attention.ts';
   import { t } from './messages.ts';
   import type { RoundLineView } from './round-line-text.ts';
@@ -19,7 +18,7 @@
     readonly hasRequests: boolean;
     /** The board's screen has a band, which takes the place of the round's name and phase. */
     readonly hasBand?: boolean;
-    readonly vote?: Snippet<[QuestionView]>;
+    readonly vote: Snippet<[QuestionView]>;
     /** Gets the buttons that every board has, such as "Inside your node". */
     readonly screen: Snippet<[Snippet]>;
   };
@@ -53,8 +52,6 @@
       {#if namesRound}<RoundLine {student} {view} />{/if}
       {#if question === null}
         {@render screen(inside)}
-      {:else if vote === undefined}
-        <QuestionCard {question} voting={student.voting} />
       {:else}
         {@render vote(question)}
       {/if}

@@ -18,10 +18,11 @@ test.each([
   ['start page', 30, 750],
   ['console', 36, 1220],
   ['wall', 30, 665],
-  ['Play alone', 50, 1800],
-  ['Play alone on a phone', 40, 1600],
+  ['Play alone', 50, 1700],
+  ['Play alone on a phone', 38, 1480],
   ['homework', 25, 1060],
-  ['practice', 13, 380],
+  ['practice', 11, 355],
+  ['student’s phone', 18, 220],
 ] as const)('%s opens with at most %i requests and %i kB', async (name, maxRequests, maxKb) => {
   const { requests, bytes } = await loadPage(stage.browser, stage.server.port, VISITS[name]);
   expect(requests.length, requests.map(({ url }) => url).join('\n')).toBeLessThanOrEqual(maxRequests);
@@ -73,6 +74,11 @@ test('Play alone offers its button only when the wall and the phone show somethi
       .waitFor();
   }
   await VISITS['Play alone'].ready(page);
+});
+
+test('solo.html names no more scripts and styles than a browser requests at once', () => {
+  const files = readFileSync('dist/client/solo.html', 'utf8').match(/assets\/[\w.-]+/g);
+  expect(files.length, files.join('\n')).toBeLessThanOrEqual(6);
 });
 
 test('the styles that all pages share do not change how a page prints', () => {

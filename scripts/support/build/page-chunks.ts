@@ -47,11 +47,10 @@ const PAGES = {
   // These do without the simulator.
   story: [SHELL, /\/pages\/replay\/Replay\.svelte$/],
   light: [SHELL, /\/pages\/(check\/Check|revision\/Revision)\.svelte$/],
-  // Practice shares its frame and lists with the course's pages. Naming the pane, which those lead to, keeps the files
-  // that it shares with other pages whole, so that they need no more requests.
+  // Practice shares its frame and lists with the course's pages. It does without a phone's code, which keeps that out of
+  // the files that solo.html names: a browser requests only six at once.
   practice: [
     SOLO,
-    PANE,
     /\/solo\/(practice\/(Practice|AssignedSkill)|homework\/Overview|learning\/CoursePage)\.svelte$/,
   ],
 } satisfies Parts;

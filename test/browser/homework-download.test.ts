@@ -54,6 +54,21 @@ test(`homework downloads at most ${DOWNLOAD_MAX_KB} kB, with no other lesson and
   );
 });
 
+test('the page loads the lesson and its system without waiting for the worker', async () => {
+  const page = await stage.newPage(PHONE);
+  const worker = Promise.withResolvers<void>();
+  await page.route('**/worker-*.js', (route) => worker.promise.then(() => route.continue()));
+  const files = [`**/lesson-${LESSON}-*.js`, '**/last-write-wins-*.js'];
+  const responses = files.map((file) => page.waitForResponse(file));
+  await page.goto(`${site.url}solo.html?homework#open=${LESSON}`);
+  await Promise.all(responses);
+  worker.resolve();
+  await new HomeworkPage(page).slide.waitFor();
+  // The worker can use the page's download only if both bundles give the lesson the same file.
+  const lessonFiles = readdirSync(ASSETS).filter((name) => name.startsWith(`lesson-${LESSON}-`));
+  expect(lessonFiles.filter((name) => name.endsWith('.js'))).toHaveLength(1);
+});
+
 test('translated homework downloads the translation of its own lesson only', async () => {
   const homework = await openHomework(`#lang=de&open=${LESSON}`);
   await homework.slide.waitFor();

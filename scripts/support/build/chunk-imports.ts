@@ -12,7 +12,8 @@ export function chunkImports(): Plugin {
   return {
     name: 'chunk-imports',
     // A file's name is chosen before this plugin rewrites it, and browsers cache it for good. Count up if the call changes.
-    augmentChunkHash: () => 'chunk-imports 2',
+    // Other files keep their names, so that a page and its worker share one download of a lesson.
+    augmentChunkHash: ({ dynamicImports }) => (dynamicImports.length > 0 ? 'chunk-imports 2' : undefined),
     generateBundle: {
       order: 'post',
       handler(_options, bundle) {

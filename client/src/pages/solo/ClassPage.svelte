@@ -61,8 +61,10 @@
   async function loadView(): Promise<LoadedView> {
     // In one expression, the build would preload the files of all three.
     if (view === 'live-class') return { LiveClass: (await import('./live-class/LiveClass.svelte')).default };
-    if (view === 'lesson') return { View: (await import('./player/Player.svelte')).default };
-    return { View: (await import('./Room.svelte')).default };
+    if (view === 'room') return { View: (await import('./Room.svelte')).default };
+    const { default: Player, preloadLesson } = await import('./player/Player.svelte');
+    if (lesson !== null) void preloadLesson(lesson);
+    return { View: Player };
   }
 
   function startIn(tag: string): void {

@@ -1,3 +1,7 @@
+<script lang="ts" module>
+  export { preloadLesson } from './preload-lesson.ts';
+</script>
+
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';

@@ -8,9 +8,11 @@ import { SHOP_SETUP } from '#shared/boards/shop/model.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
 
 /** Bytes of scripts as a phone on a school's network has to fetch them: over plain http browsers take gzip at best. */
-const SCRIPTS_MAX = 178_000;
+const SCRIPTS_MAX = 172_500;
+/** With the font and the styles, this keeps the first round's first screen within 220 kB. */
+const CANVAS_SCRIPTS_MAX = 161_000;
 /** In the shop, a phone runs two databases. */
-const SHOP_SCRIPTS_MAX = 182_500;
+const SHOP_SCRIPTS_MAX = 172_500;
 /** A phone that is not in English waits for its language's main file and its board's. The long pseudo-language must fit too. */
 const TRANSLATION_MAX = 24_000;
 /** A practice case brings the words of all ten skills. They fit in every real language. */
@@ -40,9 +42,9 @@ describe('the student’s page', () => {
   const stage = new SteppedStage();
 
   test.each([
-    ['key-value', 'Nothing on your node yet'],
-    ['canvas', 'Get ready to paint'],
-  ])('comes in a few small files for %s, over the network as it is', async (workload, text) => {
+    ['key-value', 'Nothing on your node yet', SCRIPTS_MAX],
+    ['canvas', 'Get ready to paint', CANVAS_SCRIPTS_MAX],
+  ])('comes in a few small files for %s, over the network as it is', async (workload, text, max) => {
     const lesson = await stage.open({ system: 'etcd', workload, nodes: 3 });
     const student = await lesson.student('Ada');
     await student.getByText(text).waitFor();
@@ -50,7 +52,7 @@ describe('the student’s page', () => {
     const sum = scripts.reduce((all, name) => all + bytesOf(name), 0);
     expect(scripts.filter((name) => name.startsWith('/assets/')).length).toBeLessThan(10);
     expect(sum).toBeGreaterThan(SCRIPTS_MAX / 2);
-    expect(sum, scripts.join('\n')).toBeLessThan(SCRIPTS_MAX);
+    expect(sum, scripts.join('\n')).toBeLessThan(max);
   });
 
   test('is little larger for the shop', async () => {

@@ -1,9 +1,10 @@
 import { readFile } from 'node:fs/promises';
-import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
+import type { BrowserContextOptions, Locator, Page, Request } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { expectAccessible } from '../support/axe.ts';
 import { expectNow } from '../support/browser-now.ts';
 import { SteppedStage } from '../support/browser-stepped.ts';
+import { VISITS } from '../support/page-loads.ts';
 import { hostExportedSite } from '../support/static-host.ts';
 import { sweepRow } from '../support/sweep.ts';
 import { Visitor } from './playing-alone.ts';
@@ -165,4 +166,24 @@ test('a visitor without a server plays the choice of reads, goes on to the shop,
   );
   expect(story).toContain('Your design');
   expect(site.missing).toEqual([]);
+});
+
+test('a round reaches its result after the connection is lost', async () => {
+  stage.keepTapGuard();
+  const page = await stage.newPage({ viewport: { width: 1366, height: 768 } });
+  const laterScreens = ['vote-parts', 'closing-screens'].map((name) =>
+    page.waitForResponse(`**/${name}-*.js`),
+  );
+  const pending = new Set<Request>();
+  page.on('request', (request) => request.url().includes('/assets/') && pending.add(request));
+  page.on('requestfinished', (request) => pending.delete(request));
+  await page.goto(`http://127.0.0.1:${stage.server.port}${VISITS['Play alone'].address()}`);
+  await Promise.all(laterScreens);
+  await expect.poll(() => [...pending].map((request) => request.url())).toEqual([]);
+  await page.context().setOffline(true);
+
+  const visitor = new Visitor(page);
+  await visitor.warmUp();
+  await visitor.predictAndPaint(1, 'Somebody waits or is not served');
+  await visitor.healAndReveal(1, /refused|unanswered/);
 });

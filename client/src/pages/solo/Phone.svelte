@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { modeOf } from '../student/modes/modes.ts';
+  import { modeNameOf, modeOf } from '../student/modes/modes.ts';
+  import { loadRoundScreens } from '../student/prefetch.ts';
   import { provideReportUnread } from '../student/round/unread-result.ts';
   import Student from '../student/Student.svelte';
   import { StudentState } from '../student/state/student-state.svelte.ts';
@@ -41,6 +42,11 @@
   );
   $effect(() => {
     if (!isLoading) announceShown();
+  });
+  const modeName = $derived(student.phase === 'seated' ? modeNameOf(student) : null);
+  $effect(() => {
+    const mode = modeName;
+    if (mode !== null) void Promise.resolve(host.settled).then(() => loadRoundScreens(mode));
   });
   $effect(keepFocus);
 </script>

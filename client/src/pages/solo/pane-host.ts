@@ -23,6 +23,8 @@ export interface PaneHost {
   readonly post: PostToWorker;
   /** One person plays a live round, with bots for everybody else. */
   readonly isSinglePlayer?: true;
+  /** Resolves when a frame's later downloads would no longer delay the page's first screen. */
+  readonly settled?: Promise<void>;
   /** Shows another screen of this class. */
   readonly open: (page: PaneTarget) => void;
   readonly report?: (phone: number, status: PhoneStatus) => void;

@@ -34,28 +34,25 @@ export function loadForRound(mode: ModeName, cluster: ClusterKind): void {
   void preloadRunner(cluster);
 }
 
-/** What a cue in each activity can make every phone load, in the order in which a class needs it. */
+/** What a round cannot be finished without, and its first screen leaves out. */
+const ROUND_SCREENS: Readonly<Partial<Record<ModeName, readonly Load[]>>> = {
+  canvas: [canvasVote, closingScreens],
+  regions: [canvasVote, closingScreens],
+  shop: [laterShopScreens],
+};
+
+/** Loads a round's later screens at once, for a class in one tab, which must survive a lost connection. */
+export function loadRoundScreens(mode: ModeName): void {
+  // The screen that needs a part tries again, and reports a failure.
+  for (const load of ROUND_SCREENS[mode] ?? []) load().catch(() => undefined);
+}
+
+/** What else a cue in each activity can make every phone load, in the order in which a class needs it. */
 const LOADS: Readonly<Record<ModeName, readonly Load[]>> = {
-  canvas: [
-    canvasVote,
-    closingScreens,
-    insideCanvas,
-    loadLabels,
-    spokenPicture,
-    ...CANVAS_SETUPS.map(systemLoad),
-    myClass,
-  ],
-  regions: [
-    canvasVote,
-    closingScreens,
-    insideCanvas,
-    loadLabels,
-    spokenPicture,
-    ...REGIONS_SETUPS.map(systemLoad),
-    myClass,
-  ],
+  canvas: [insideCanvas, loadLabels, spokenPicture, ...CANVAS_SETUPS.map(systemLoad), myClass],
+  regions: [insideCanvas, loadLabels, spokenPicture, ...REGIONS_SETUPS.map(systemLoad), myClass],
   reads: [loadLabels, myClass],
-  shop: [laterShopScreens, insideShop, loadLabels, myClass],
+  shop: [insideShop, loadLabels, myClass],
   case: [loadLabels, myClass],
   repeat: [loadLabels, myClass],
   challenge: [myClass],
@@ -83,7 +80,7 @@ export function prefetch(mode: ModeName, isOnline: () => boolean): () => void {
   };
   const run = async (): Promise<void> => {
     // The menu comes first, because a student must be able to leave without a connection.
-    for (const load of [seatMenu, ...LOADS[mode]]) {
+    for (const load of [seatMenu, ...(ROUND_SCREENS[mode] ?? []), ...LOADS[mode]]) {
       if (!(await takeTurn(PAUSE_MIN_MS, PAUSE_SPREAD_MS))) return;
       // Separates these downloads from those that a student waits for.
       performance.mark('prefetch');

@@ -31,7 +31,8 @@
   const props: LiveClassProps = $props();
   const { opening, homework, learning } = untrack(() => ({ ...props }));
 
-  const WALL_DELAY_MS = 500;
+  /** From the first screen until the parts that are out of view load. */
+  const SETTLE_MS = 500;
 
   const driver = new LiveClassDriver();
   const narrow = new MediaQuery('(max-width: 50rem), (max-height: 30rem)');
@@ -60,6 +61,10 @@
       .join(' · '),
   );
 
+  let onsettled: () => void;
+  const settled = new Promise<void>((resolve) => (onsettled = resolve));
+  void settled.then(() => (needsWall = true));
+
   let onstarted: (host: PaneHost) => void;
   const started = new Promise<PaneHost>((resolve) => (onstarted = resolve));
   offerPaneHost({ board: boardOf(opening.setup, [opening]), cluster: opening, started });
@@ -71,8 +76,11 @@
 
   $effect(() => {
     if (!narrow.current || wantsWall) needsWall = true;
-    if (needsWall || !isReady) return;
-    const timer = setTimeout(() => (needsWall = true), WALL_DELAY_MS);
+  });
+
+  $effect(() => {
+    if (!isReady) return;
+    const timer = setTimeout(onsettled, SETTLE_MS);
     return () => clearTimeout(timer);
   });
 
@@ -81,6 +89,7 @@
       keys: running.keys,
       post: running.post,
       isSinglePlayer: true,
+      settled,
       open: (page) => (opened = page),
       reportUnread: (scroll) => (scrollToUnread = scroll),
       links: { tool: 'cut', ontap: (link, tool) => driver.tapLink(link, tool) },

@@ -288,6 +288,8 @@ const CLASSROOM_EVENTS = {
         isBlank: v.optional(v.literal(true)),
         /** The wall says that the class is saved: see the cue `saved-notice`. */
         isFinishedForToday: v.optional(v.literal(true)),
+        /** The class has not moved on since its last meeting, so students may be arriving. */
+        isBetweenMeetings: v.optional(v.literal(true)),
         /** The plan that the teacher has chosen. An empty title stands for that of the built-in plan. */
         plan: v.optional(v.strictObject({ id: v.string(), title: v.string() })),
         interlude: v.optional(Interlude),

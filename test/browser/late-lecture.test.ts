@@ -110,7 +110,7 @@ test('a late teacher leaves out parts, ends on what the class learned, and sends
     await photograph(screen, `question-${name}`);
   }
   await press('Finish for today');
-  await wall.getByText('7 of 7 missed this').waitFor();
+  await wall.getByText('7 of 7 got this wrong').waitFor();
   await wall.getByText('Gave up availability').first().waitFor();
   await photograph(wall, 'ending');
   await expectAccessible(wall);

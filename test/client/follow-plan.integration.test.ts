@@ -443,7 +443,7 @@ test('Finish for today shows this meeting’s comparison and most missed questio
   expect(ending).toMatchObject({ result: null, missed: { answered: 1, right: 0 } });
   render(MeetingEnding, { ending, title: 'My lecture', code: 'K7M-2QD' });
   expect(document.body.textContent.replace(/\s+/g, ' ')).toMatch(
-    /1 of 1 missed this Question c <b>\? Decoy.*K7M-2QD/,
+    /1 of 1 got this wrong Question c <b>\? Decoy.*K7M-2QD/,
   );
   const { meetings } = await planned.room.settle(classroom.fetchOverview());
   const slidesEntry = planned.classroom.sequence.entries.find(({ kind }) => kind === 'slides');

@@ -68,6 +68,36 @@ test('phones keep an open vote, and its answer stays hidden if the class moves o
   });
 });
 
+test('a question that one press too many has asked can be withdrawn, and is still to come', async () => {
+  const planned = await teach([slides('a', 1, 1), question('q')], 1);
+  await planned.quietly(async () => {
+    await planned.press();
+    await planned.back();
+    const { status, buttons } = planned.taught.activity;
+    expect(status).toEqual(['The vote is still open on the phones.']);
+    await planned.settle(
+      Promise.resolve(buttons.moves.find(({ label }) => label.startsWith('Withdraw')).press()),
+    );
+  });
+  expect([nameOnWall(planned), statesOf(planned), kindsOf(planned)]).toEqual([
+    page(1),
+    ['done', 'to-come'],
+    ['pages'],
+  ]);
+  expect(planned.room.tab.phones[0].latest.question.question).toBeNull();
+});
+
+test('after a jump to a result, the large button returns to the present', async () => {
+  const planned = await teach([SPLIT_BRAIN, slides('a', 1, 4)], 0);
+  await planned.playToEnd();
+  for (let press = 0; press < 3; press++) await planned.press();
+  const { sequence } = planned.classroom;
+  await planned.settle(sequence.jumpTo({ entry: sequence.entries[0].id, step: 1 }));
+  expect(nameOnWall(planned)).toBe('split-brain');
+  await planned.press();
+  expect(nameOnWall(planned)).toBe(page(3));
+});
+
 test('a question about an earlier slide has that slide beside it, now and when it is shown again', async () => {
   const planned = await teach([slides('a', 1, 4)], 3);
   const { classroom, taught } = planned;
@@ -135,6 +165,8 @@ test('a round whose recording is gone is shown by its title', async () => {
 test('a deck that is continued next week leafs back into last week’s slides, and forward again', async () => {
   const planned = await teach([slides('a', 1, 6)], 2);
   await nextWeek(planned);
+  const isCodeShown = () => planned.taught.wall.present.classroom.summary.isBetweenMeetings === true;
+  expect([isCodeShown(), planned.taught.activity.isLobby]).toEqual([true, true]);
   const seen = [nameOnWall(planned)];
   for (const move of [
     'press',
@@ -151,6 +183,7 @@ test('a deck that is continued next week leafs back into last week’s slides, a
     seen.push(nameOnWall(planned));
   }
   expect(seen).toEqual([2, 3, 4, 3, 2, 1, 2, 3, 4, 5].map(page));
+  expect(isCodeShown()).toBe(false);
 });
 
 test('Finish for today by mistake does not split the meeting', async () => {

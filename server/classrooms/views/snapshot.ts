@@ -186,6 +186,7 @@ export class Snapshot {
       ...(stored.wall.current.skipsMotion === true && { skipsMotion: true }),
       ...(this.#sources.isBlank && !act.ended && { isBlank: true }),
       ...(this.#sources.meetingEnding !== null && { isFinishedForToday: true }),
+      ...(stored.sequence.isBetweenMeetings(this.#sources.now()) && { isBetweenMeetings: true }),
       ...(plan !== undefined && isImplied !== true && { plan: { id: plan.id, title: plan.title } }),
       ...this.#wallInterlude(),
       ...(absent > 0 && { absent }),

@@ -84,6 +84,9 @@ export type Section = {
   readonly steps: readonly StoryStep[];
 };
 
+/** In a file. `intro` stands below its title. */
+export type SavedSection = Section & { readonly intro?: string };
+
 /** A board's own picture. A saved story copies its markup, so it must need no script. */
 export function boardFigure<Props extends object>(Picture: Component<Props>, props: Props): Figure {
   return { kind: 'board', Picture: Picture as Component<object>, props };

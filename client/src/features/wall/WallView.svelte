@@ -173,7 +173,11 @@
     {:else if view === 'interlude' && earlier === null && summary?.interlude?.kind === 'stopped'}
       <Stopped part={summary.interlude.part} {join} />
     {:else if view === 'interlude' && hasPdfPage}
-      <SlidePicture image={pdfPage.content?.image ?? null} label={pdfLabel} />
+      <SlidePicture
+        image={pdfPage.content?.image ?? null}
+        label={pdfLabel}
+        join={summary?.isBetweenMeetings === true ? join : null}
+      />
     {:else if view === 'poll' && classroom.poll !== null && pdfPage.content !== null}
       {#await loadPollWithSlide() then { default: PollWithSlide }}
         <PollWithSlide poll={classroom.poll} {join} image={pdfPage.content.image} label={pdfLabel} />

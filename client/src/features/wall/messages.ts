@@ -97,7 +97,7 @@ export const t = defineMessages({
 
   saved: 'That’s all for today.',
   today: 'Today',
-  missed: '{count, number} of {of, number} missed this',
+  missed: '{count, number} of {of, number} got this wrong',
   'saved.code': 'Next time: <name>{code}</name>, on the same phone',
   'saved.phone': 'The class is saved. For your own copy, tap <b>Save my class</b>.',
 });

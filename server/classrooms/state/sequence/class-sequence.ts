@@ -31,6 +31,13 @@ export class ClassSequence {
     return { entries: shown.slice(ending + 1), since: Math.max(endedAt + 1, beganAt - MEETING_GAP_MS) };
   }
 
+  /** Whether a meeting is over, and the class has not moved on since. */
+  isBetweenMeetings(now: number): boolean {
+    const last = this.entries.at(-1);
+    const isLongAgo = Math.abs(now - this.#file.state.sequence.steppedAt) >= MEETING_GAP_MS;
+    return last !== undefined && (last.kind === 'ending' || isLongAgo);
+  }
+
   /** See `presentOf`. */
   present(isEndingShown = false): Position | null {
     return presentOf(this.#file.state, isEndingShown);

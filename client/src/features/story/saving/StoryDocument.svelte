@@ -2,7 +2,7 @@
   import { currentLanguage } from '#shared/text/catalogue.ts';
   import LessonText from '#client/src/ui/LessonText.svelte';
   import Notes from '../Notes.svelte';
-  import type { Question, Section, StoryStep } from '../step.ts';
+  import type { Question, SavedSection, StoryStep } from '../step.ts';
   import StepView from '../StepView.svelte';
   import ChooseAnswer from './ChooseAnswer.svelte';
   import { t } from './messages.ts';
@@ -12,7 +12,7 @@
 
   /** Chapters with all their steps, one below the other and at rest, for a file. `asksReader`: each question gets a sheet on which the reader chooses an answer. */
   type Props = {
-    readonly sections: readonly Section[];
+    readonly sections: readonly SavedSection[];
     readonly asksReader: boolean;
     readonly slides?: SavedSlides;
   };
@@ -45,7 +45,7 @@
 </script>
 
 <div class="story">
-  {#each sections as { id, chapter, title, textScope, outcome, steps } (id)}
+  {#each sections as { id, chapter, title, textScope, intro, outcome, steps } (id)}
     {const isQuestion = $derived(chapter?.kind === 'question')}
     {const shown = $derived(slides?.get(chapter?.entries?.[0] ?? -1))}
     <section data-chapter={id} lang={currentLanguage()}>
@@ -62,6 +62,7 @@
             <!-- Inside the first sheet, so that no page ends with a title. -->
             {#if index === 0}
               <h2><LessonText text={title} scope={textScope} /></h2>
+              {#if intro !== undefined}<p>{intro}</p>{/if}
               <!-- The reader needs the slide, or to know that it is missing, before they choose an answer. -->
               {#if shown?.[0] !== undefined}
                 <div class="premise"><SlideFigure slide={shown[0]} /></div>

@@ -1,6 +1,6 @@
 import { flushSync, mount, unmount } from 'svelte';
 import { ownStylesheets } from '#client/src/net/stylesheets.ts';
-import type { Section } from '../step.ts';
+import type { SavedSection } from '../step.ts';
 import type { SavedSlides } from './saved-slides.ts';
 import StoryDocument from './StoryDocument.svelte';
 import { inlineSvgAttributes } from './svg-attributes.ts';
@@ -20,7 +20,7 @@ const SCOPE = /svelte-[a-z0-9]+/g;
 
 /** Draws a story off the screen with the player's own components, and copies the result. The DOM escapes all text. */
 export async function renderStatic(
-  sections: readonly Section[],
+  sections: readonly SavedSection[],
   asksReader = false,
   slides: SavedSlides = new Map(),
 ): Promise<StaticStory> {

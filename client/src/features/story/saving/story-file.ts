@@ -9,6 +9,7 @@ import { hasOwnLanguage, sectionsOf } from '../sections.ts';
 import { renderStatic, styleFor, type StaticStory } from './static-html.ts';
 import type { SavedJourneys } from './saved-journeys.ts';
 import type { SavedSlides } from './saved-slides.ts';
+import { hasText, type SavedSection } from '../step.ts';
 import type { LoadedStory } from '../story-loader.svelte.ts';
 
 export { SavedJourneys } from './saved-journeys.ts';
@@ -34,10 +35,14 @@ export async function storyFile(
   handout?: Handout,
 ): Promise<{ readonly name: string; readonly html: string }> {
   const { story, own } = loaded;
-  const sections = sectionsOf(loaded).map((section) => {
+  // In a class that goes on, the ending may have nothing to say.
+  const told = sectionsOf(loaded).filter(({ chapter, steps }) => chapter !== null || steps.some(hasText));
+  const firstRound = told.find(({ chapter }) => chapter?.kind === 'round');
+  const sections = told.map((section): SavedSection => {
     const journey = journeys.stepFor(loaded, section.id);
     const steps = section.steps.flatMap((step) => (journey && step.hasOwnResult ? [step, journey] : step));
-    return { ...section, steps: [...predictionSteps(section), ...steps] };
+    const intro = section === firstRound && { intro: storyText('intro.canvas') };
+    return { ...section, ...intro, steps: [...predictionSteps(section), ...steps] };
   });
   const asksReader = handout !== undefined;
   const parts = [
@@ -50,11 +55,7 @@ export async function storyFile(
   for (const lesson of story.chapters.filter(hasOwnLanguage))
     parts.push(await renderLesson(loaded, lesson, asksReader));
   const chapters = new Map(parts.flatMap((part) => [...part.chapters]));
-  const firstRound = sections.find(({ chapter }) => chapter?.kind === 'round');
-  const body = sections.flatMap((section) => [
-    ...(section === firstRound ? [`<p>${escape(storyText('intro.canvas'))}</p>`] : []),
-    chapters.get(section.id) ?? '',
-  ]);
+  const body = sections.map(({ id }) => chapters.get(id) ?? '');
   const style = styleFor(parts);
   const title = handout?.title ?? storyText(own === null ? 'theClass' : 'myClass');
   const opened = new Date(story.opened ?? NaN);

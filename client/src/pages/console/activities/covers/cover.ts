@@ -3,7 +3,10 @@ import type { Activity, Move } from '../../frame/activity.ts';
 import type { ClusterConsole } from '../../state/cluster-console.svelte.ts';
 
 /** Something that has the wall for a while, and with it the buttons, the clicker and the notes. */
-export type Cover = Pick<Activity, 'position' | 'lookingBack' | 'status' | 'notes' | 'Details'> & {
+export type Cover = Pick<
+  Activity,
+  'position' | 'isLobby' | 'lookingBack' | 'status' | 'notes' | 'Details'
+> & {
   /** These replace the activity's own. */
   readonly title?: string;
   readonly facts?: string;

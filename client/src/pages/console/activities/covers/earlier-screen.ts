@@ -16,11 +16,16 @@ export const earlierScreenCover: FindCover = ({ classroom }) => {
   if (lookingAt === null || entry === null) return null;
   const [next, current] = [sequence.entryAt(after), sequence.entryAt(present)];
   const place = current === null ? null : screenTitle(current, present?.step ?? 0);
-  const returnLabel = place === null ? t('earlier.returnToNow') : t('return', { step: place });
+  // Back has left the round or lesson at its first step, so Forward comes to that, and only Return to the present.
+  const isAtEarlierStep = classroom.steps?.shown != null || classroom.slide?.isReview === true;
+  const returnLabel =
+    place === null || isAtEarlierStep ? t('earlier.returnToNow') : t('return', { step: place });
   const ask: Move = { label: t('pdf.ask'), press: () => (classroom.overlay = 'ask-about-slide') };
   const toPresent: Move = { label: returnLabel, press: () => classroom.returnToPresent() };
-  // Back has left the round or lesson at its first step, so Forward comes to that.
-  const isAtEarlierStep = classroom.steps?.shown != null || classroom.slide?.isReview === true;
+  const withdraw: Move = { label: t('earlier.withdraw'), press: () => classroom.cues.question('dismiss') };
+  const vote = classroom.shownCase ?? classroom.question;
+  const isVoteOpen = vote?.is === 'open';
+  const wasAskedByMistake = isVoteOpen && current?.kind === 'question' && vote.answered?.count === 0;
   const leavesEarlierScreens: Move = {
     label: isAtEarlierStep && place !== null ? t('forward', { step: place }) : returnLabel,
     press: () => leaf(classroom, null),
@@ -47,8 +52,10 @@ export const earlierScreenCover: FindCover = ({ classroom }) => {
     back: sequenceBack(classroom) ?? { label: frameText('back') },
     moves: [
       ...(next !== null || isAtEarlierStep ? [toPresent] : []),
+      ...(wasAskedByMistake ? [withdraw] : []),
       ...(entry.kind === 'pages' ? [ask] : []),
     ],
+    status: isVoteOpen ? [t('earlier.voteOpen')] : [],
     Details: EarlierSlideNotes,
   };
 };

@@ -20,6 +20,8 @@ export const t = defineMessages({
 
   'pause.text':
     'Show your own slides now, for about {minutes, plural, one {# minute} other {# minutes}}. The wall shows their title, and the phones say “Look up”.',
+  'pause.arriving':
+    '{count, plural, one {# student is} other {# students are}} in the class. The wall shows the class code until you go on.',
   'pause.return': 'Back to your slides',
   'pdf.nextPage': 'Next slide',
   'pdf.ask': 'Ask about this slide',
@@ -38,6 +40,8 @@ export const t = defineMessages({
   'earlier.text': 'The class is at “{place}”. Nothing is undone.',
   'earlier.nothingUndone': 'Nothing is undone.',
   'earlier.returnToNow': 'Return to where the class is',
+  'earlier.voteOpen': 'The vote is still open on the phones.',
+  'earlier.withdraw': 'Withdraw the question',
   'earlier.missingPdf':
     'This browser does not have “{name}”, so the wall shows only the title of these slides.',
   'pastMoment.text': 'The wall shows the cluster as it was at {at}. Nothing is undone.',

@@ -36,6 +36,10 @@ export function pauseCover(classroom: ConsoleClassroom, beneath: Activity): Cove
   const cover: Cover = {
     ...headingOf(item, classroom),
     position: `pause ${item.id}`,
+    ...(classroom.summary?.isBetweenMeetings === true && {
+      isLobby: true,
+      status: [t('pause.arriving', { count: classroom.summary.students })],
+    }),
     main: returns ? back : onward,
     moves: [fiveNodesMove(classroom), ...(hasOtherWay ? [otherWay] : [])],
     notes: [{ title: itemKindText(item), text: t('pause.text', { minutes }) }],

@@ -18,7 +18,7 @@ export async function showAgain(classroom: ConsoleClassroom, tile: ShownTile | n
     await classroom.returnToPresent();
     if (classroom.summary?.isBlank === true) await cues.blank(false);
   } else {
-    await sequence.show(tile.position);
+    await sequence.jumpTo(tile.position);
   }
   // The question about a spoiler has a dialog of its own, but a refusal is shown in the overview.
   if (sequence.warning === null) classroom.setOverlay('overview', false);

@@ -26,6 +26,8 @@ export class ConsoleSequence extends ControlStatuses {
     spoilers: [],
   });
   #requested: Position | null = $state.raw(null);
+  /** The ID of the entry that the teacher has picked in the overview, until they leave it. */
+  #jumpedTo: number | null = $state(null);
   readonly #classroom: Classroom;
   readonly #connection: Pick<Connection, 'request'>;
 
@@ -72,7 +74,11 @@ export class ConsoleSequence extends ControlStatuses {
 
   /** What the large button shows while the teacher looks back. Null if that is the present. */
   get after(): Position | null {
-    return this.lookingAt && positionAfter(this.entries, this.lookingAt, this.present);
+    const { lookingAt } = this;
+    const after = lookingAt && positionAfter(this.entries, lookingAt, this.present);
+    // A teacher who has picked one result wants to go on with the lecture, whereas slides are often shown in a row.
+    const isRecap = lookingAt?.entry === this.#jumpedTo && this.entryAt(lookingAt)?.kind !== 'pages';
+    return isRecap && after?.entry !== lookingAt?.entry ? null : after;
   }
 
   /** Whether the round that the comparison on the wall replays was the last thing before it. */
@@ -85,8 +91,15 @@ export class ConsoleSequence extends ControlStatuses {
     return this.entries.find(({ id }) => id === position?.entry) ?? null;
   }
 
+  /** Like `show`, for a screen that the teacher has picked instead of leafing back to it. */
+  jumpTo(position: Position): Promise<boolean> {
+    this.#jumpedTo = position.entry;
+    return this.show(position);
+  }
+
   /** Null returns to the present. Resolves to false if it fails, or waits for `confirming`. */
   async show(position: Position | null): Promise<boolean> {
+    if (position?.entry !== this.#jumpedTo) this.#jumpedTo = null;
     const isSpoiler = position !== null && this.#current.spoilers.includes(position.entry);
     if (!isSpoiler || position.entry === this.lookingAt?.entry) return this.#send(position);
     this.confirming = position;

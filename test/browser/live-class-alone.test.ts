@@ -150,10 +150,16 @@ test('a visitor without a server plays the choice of reads, goes on to the shop,
   await page.keyboard.press('Escape');
   await myClass.getByRole('link', { name: 'Watch your game again' }).click();
   const player = page.frameLocator('iframe[title="Your story"]');
-  for (const step of ['result', 'prediction']) {
-    await player.locator(`main[data-step=${step}]`).waitFor();
-    await player.getByRole('button', { name: 'Next moment' }).click();
+  const nextMoment = () => player.getByRole('button', { name: 'Next moment' }).click();
+  await player.locator('main[data-step=predict]').waitFor();
+  // The round's recording plays between the prediction and its result.
+  for (let moments = 0; !(await player.locator('main[data-step=result]').isVisible()); moments++) {
+    expect(moments, 'the result comes').toBeLessThan(12);
+    await nextMoment();
   }
+  await nextMoment();
+  await player.locator('main[data-step=prediction]').waitFor();
+  await nextMoment();
   expect(await visitor.watchSlowMotion(player)).toBe(inClass);
   await page.getByRole('button', { name: 'Back', exact: true }).click();
 

@@ -1,4 +1,6 @@
 import type { ClassRow } from './class-rows.ts';
+import { shareBefore } from './slide-steps.ts';
+import { pdfOf } from './slides.ts';
 
 export const MINUTE_MS = 60_000;
 /** After this long without a step, the next one belongs to another meeting. */
@@ -42,12 +44,17 @@ export function spentMsOf({ item, spentMs = 0 }: ClassRow, clock: PlanClock | nu
 
 /**
  * A row that has overrun still needs the time for its later steps. A row that is done keeps its time while it is on top,
- * because the class is still discussing its result.
+ * because the class is still discussing its result. Slides that were passed quickly leave no time to the others.
  */
 export function remainingMsOf(row: ClassRow, clock: PlanClock | null, now: number): number {
   const isDue = row.state === 'to-come' || row.state === 'running' || clock?.row === row.item.id;
   const plannedMs = row.minutes * MINUTE_MS;
-  return isDue ? Math.max(plannedMs * (row.shareLeft ?? 0), plannedMs - spentMsOf(row, clock, now)) : 0;
+  if (!isDue) return 0;
+  const pdf = pdfOf(row.item);
+  const passedShare =
+    pdf === null || row.lastShownPage === undefined ? 0 : shareBefore(pdf, row.lastShownPage);
+  const usedMs = Math.max(spentMsOf(row, clock, now), plannedMs * passedShare);
+  return Math.max(plannedMs * (row.shareLeft ?? 0), plannedMs - usedMs);
 }
 
 /** What a row that is done has really taken, as at least one minute. Null if it was not timed. */

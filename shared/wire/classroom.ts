@@ -174,7 +174,7 @@ const CLASSROOM_EVENTS = {
       reply: Reply({}),
       limit: { perSecond: 2, burst: 10 },
     },
-    /** Shows a later page of the slides on the wall. It is no cue, because a teacher leafs faster than cues may come. */
+    /** Shows a later or a skipped page of the slides on the wall. It is no cue, because a teacher leafs faster than cues may come. */
     'turn-page': {
       roles: ['instructor'],
       schema: v.strictObject({ item: ItemId, page: Count }),

@@ -97,6 +97,17 @@ test('Skip to here passes pages without showing them, also from a look back or f
     'Your question: Question q <b>? · Shown',
     'Slide 6 · On the wall',
   ]);
+  await overview.press(/^Slide 3/, 'Go on from this slide');
+  await turn(planned, 2);
+  expect([pageOnWall(planned), shownRuns(planned)]).toEqual([5, ['1-2', '4-4', '6-6', '3-3', '5-5']]);
+});
+
+test('slides that were skipped no longer count towards the end of the meeting', async () => {
+  const planned = await PlannedClass.open(planOf([{ ...slides('a', 1, 9), minutes: 45 }]));
+  await planned.press();
+  await new OverviewPage(planned).press(/^Slide 7/, 'Skip to here');
+  const { reading, time } = planned.classroom.plan;
+  expect(Math.round((reading.endsAt - time.now) / 60_000), 'three slides of nine').toBe(15);
 });
 
 test('Skip to here opens later slides in their middle, and leaves out what was to come before them', async () => {

@@ -5,6 +5,7 @@ import { isOwnQuestion } from '#shared/teaching/questions/question-events.ts';
 import type { RowMove } from '#shared/wire/teaching-plan.ts';
 import type { ClassroomFile } from '../classroom-file.ts';
 import type { ClassroomState } from '../classroom-state.ts';
+import { hasShownPage } from '../sequence/stored-sequence.ts';
 import { withTitleOnly } from '../sequence/unused-entries.ts';
 import { withChangedCopy } from './changed-copy.ts';
 import {
@@ -87,9 +88,11 @@ export class ClassPlan {
       : this.#changeIfAllowed((plan) => withMove(plan, move, id));
   }
 
-  /** Resolves to false, and changes nothing, if these slides are not on the wall or the page is not to come. */
+  /** Resolves to false, and changes nothing, if these slides are not on the wall or cannot turn to the page. */
   turnPage(id: string, page: number): Promise<boolean> {
-    return this.#changeIfAllowed((plan) => withPageTurned(plan, id, page));
+    return this.#changeIfAllowed((plan) =>
+      withPageTurned(plan, id, page, (earlier) => hasShownPage(this.#file.state.sequence, earlier)),
+    );
   }
 
   /** Stops the clock. An unfinished round, lesson or PDF stays running, and other slides end. */

@@ -30,11 +30,25 @@ export function hasPagesLeft(plan: StoredPlan): boolean {
   return open !== null && open.page < open.pdf.last && stateOf(plan, open.row) === 'running';
 }
 
-/** Null if these slides are not on the wall, or the page is not to come. Looking back shows the earlier ones. */
-export function withPageTurned(plan: StoredPlan, row: string, page: number): StoredPlan | null {
+/**
+ * Null if these slides are not on the wall, or lack the page. A row goes back only to a page that it has skipped:
+ * looking back shows the others, so a late turn from a second console cannot rewind it.
+ */
+export function withPageTurned(
+  plan: StoredPlan,
+  row: string,
+  page: number,
+  wasShown: (page: PdfPage) => boolean,
+): StoredPlan | null {
   const open = openPdfOf(plan);
-  if (open?.row !== row || page < open.page || page > open.pdf.last) return null;
-  return page === open.page ? plan : withRecordChanged(plan, row, { page });
+  if (open?.row !== row || page < open.pdf.first || page > open.pdf.last) return null;
+  if (page >= open.page) return page === open.page ? plan : withRecordChanged(plan, row, { page });
+  if (wasShown(pageIn(open.pdf, page))) return null;
+  const resumesAt = Math.min(page, openingPageOf(open.pdf, recordOf(plan, row)));
+  return withRecordChanged(plan, row, {
+    page,
+    resumesAt: resumesAt > open.pdf.first ? resumesAt : undefined,
+  });
 }
 
 /** Makes slides that are to come open at a later page. */

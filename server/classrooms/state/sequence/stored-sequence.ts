@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { PdfPages } from '#shared/plans/pdf-pages.ts';
+import { PdfPages, type PdfPage } from '#shared/plans/pdf-pages.ts';
 import { Count } from '#shared/wire/event.ts';
 import { SequencePosition } from '#shared/wire/sequence.ts';
 
@@ -67,6 +67,16 @@ export function withEntry(sequence: StoredSequence, entry: NewEntry): StoredSequ
 /** The entries after the last ending. */
 export function currentMeetingOf({ entries }: StoredSequence): StoredEntry[] {
   return entries.slice(entries.findLastIndex(({ kind }) => kind === 'ending') + 1);
+}
+
+export function hasShownPage({ entries }: StoredSequence, { hash, number }: PdfPage): boolean {
+  return entries.some(
+    (entry) =>
+      entry.kind === 'pages' &&
+      entry.pdf.hash === hash &&
+      entry.pdf.first <= number &&
+      number <= entry.pdf.last,
+  );
 }
 
 export function isOfAct(entry: StoredEntry, act: number): entry is StoredEntryOf<'round' | 'lesson'> {

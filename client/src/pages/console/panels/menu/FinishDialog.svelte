@@ -60,5 +60,6 @@
     <p>{t('finish.keep')}</p>
     <KeepLonger summary={offers.expiring} {secret} />
   {/if}
+  <p>{t('finish.classPage')}</p>
   <div><Button tone="primary" href={classPath(classId)}>{t('finish.leave')}</Button></div>
 </Dialog>

@@ -23,6 +23,7 @@ export const t = defineMessages({
     'This browser may forget your class before the next meeting. Then only the private link opens it.',
   'finish.linkSaved': 'Your private link opens this class in any browser.',
   'finish.keep': 'Will you need the marks at the end of term?',
+  'finish.classPage': 'The class’s page has the marks, and a file for students who were absent.',
   'finish.leave': 'Go to the class’s page',
 
   'language.missing':

@@ -84,10 +84,8 @@
   {/snippet}
   {#snippet menu()}
     <TileMenu {overview} {title} {moves}>
-      {#if row !== null}<RowFacts {classroom} {row} />{/if}
-      {#if state === 'skipped' && row?.isOnWall === true}
-        <p class="text-s text-soft">{t('skippedText')}</p>
-      {:else if moves.length > 2}
+      {#if row !== null}<RowFacts {classroom} {row} isOfSlide={tile.slide !== null} />{/if}
+      {#if moves.length > 2}
         <p class="text-s text-soft">{t('skipText')}</p>
       {/if}
     </TileMenu>

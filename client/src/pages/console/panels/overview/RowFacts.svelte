@@ -10,13 +10,19 @@
   import { t } from './messages.ts';
 
   /** A row's kind, minutes and state, and what the teacher should know before starting it. */
-  const { classroom, row }: { readonly classroom: ConsoleClassroom; readonly row: ClassRow } = $props();
+  type Props = {
+    readonly classroom: ConsoleClassroom;
+    readonly row: ClassRow;
+    /** They stand below one slide, which need not be on the wall although its row is. */
+    readonly isOfSlide: boolean;
+  };
+  const { classroom, row, isOfSlide }: Props = $props();
 
   const { item, state, isOnWall, minutes, resumesAt } = $derived(row);
   const { rows, given } = $derived(classroom.plan.standing);
   const real = $derived(isOnWall ? null : realMinutesOf(row));
   const stateText = $derived.by(() => {
-    if (classroom.plan.onWall[0]?.item.id === item.id) return t('state.on-wall');
+    if (classroom.plan.onWall[0]?.item.id === item.id) return isOfSlide ? null : t('state.on-wall');
     if (state === 'done') return real === null ? t('state.done') : t('state.took', { minutes: real });
     if (state !== 'to-come') return t(`state.${state}`);
     const pdf = pdfOf(item);

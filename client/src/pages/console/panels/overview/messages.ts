@@ -37,6 +37,5 @@ export const t = defineMessages({
     'Skip to here also leaves out the earlier parts that are still to come. Start keeps them for later.',
   leaveOut: 'Leave out',
   bringBack: 'Bring back',
-  skippedText:
-    'The class skipped this slide. Once it has left these slides, Again shows them from the start.',
+  goOnFrom: 'Go on from this slide',
 });

@@ -37,6 +37,8 @@ export function movesOf(classroom: ConsoleClassroom, { row, slide, state }: Tile
     return [{ label: t('bringBack'), press: () => classroom.cues.planRow('bring-back', item.id) }];
   if (state === 'to-come' && slide !== null)
     return [{ label: t('skipTo'), press: () => skipWithinRow(classroom, row, slide.first) }];
+  if (state === 'skipped' && row.isOnWall && slide !== null)
+    return [{ label: t('goOnFrom'), press: () => skipWithinRow(classroom, row, slide.first) }];
   const canRepeat = !row.isOnWall && needOf(classroom, item) === null;
   return canRepeat ? [{ label: t('again'), press: () => startRow(classroom, item) }] : [];
 }
@@ -70,7 +72,7 @@ function comingMovesOf(classroom: ConsoleClassroom, row: ClassRow, slide: TileSl
   return hasSomethingToSkip ? [start, skip, leaveOut] : [start, leaveOut];
 }
 
-/** Goes to a later page of the slides that are running. */
+/** Goes to a later or a skipped page of the slides that are running. */
 async function skipWithinRow(classroom: ConsoleClassroom, { item }: ClassRow, page: number): Promise<void> {
   const { cues, slides, sequence } = classroom;
   // Starting slides that are already running only takes the question off them.

@@ -1,7 +1,7 @@
 /* Rows of slides that have a PDF. */
-import { isTaught, type ClassRow } from './class-rows.ts';
+import type { ClassRow } from './class-rows.ts';
 import { t } from './messages.ts';
-import { isContinuedBy, type PdfFile, type PdfPages } from './pdf-pages.ts';
+import type { PdfFile, PdfPages } from './pdf-pages.ts';
 import { shareBefore, slideRangeOf } from './slide-steps.ts';
 import { ITEM_MINUTES_MAX, type ItemOf, type PlanItem } from './teaching-plan.ts';
 

@@ -69,7 +69,7 @@ test(
 
     const reachedEnd = () => page.getByText('Slide 3 · this part').isVisible();
     for (let presses = 0; !(await reachedEnd()); presses++) {
-      expect(presses, await largeButton(page).innerText()).toBeLessThan(120);
+      expect(presses, 'the plan ends').toBeLessThan(120);
       await stage.clock.together(answer);
       await stage.clock.pass((await largeButton(page).innerText()).startsWith('Heal') ? 15_000 : 1500);
       // A press that follows another at once counts as a double press.
@@ -100,9 +100,7 @@ test(
       await expectAccessible(wall);
     }
     await expectAccessible(page);
-    expect(await page.getByRole('button', { name: 'Back', exact: true }).getAttribute('aria-disabled')).toBe(
-      'true',
-    );
+    await page.getByRole('button', { name: 'Back', exact: true, disabled: true }).waitFor();
 
     await page.reload();
     for (const [, isShown] of screens.toReversed().slice(1)) {

@@ -123,7 +123,7 @@ export function isNetworkHealthy({ value }: Fact): boolean {
 }
 
 /** What the picture shows of each node and of the network, without anything that the lesson's words affect. */
-export function pictureFacts(scene: Scene, drawn: Fact['drawn']): Fact[] {
+export function pictureFacts(scene: Scene, steps: readonly PlayedStep[], drawn: Fact['drawn']): Fact[] {
   const nodes = nodesIn(scene)
     .flatMap((node) => node.ids.map((id) => ({ id, node })))
     .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
@@ -138,7 +138,15 @@ export function pictureFacts(scene: Scene, drawn: Fact['drawn']): Fact[] {
     holdings.map(({ pending, hint }) => [pending?.text, hint?.text]),
   ]);
   const bands = scene.timeline?.bands.map(({ kind, sides }) => [kind, sides]);
-  const bars = scene.timeline?.bars.map(({ lane, mark, got }) => [lane, mark, got.map(({ text }) => text)]);
+  // Drafts store a request's class, which its bar does not show if it went unanswered without an effect.
+  const withoutEffect = new Set(
+    steps.flatMap(({ operation }) => (operation?.class === 'fail' ? operation.id : [])),
+  );
+  const bars = scene.timeline?.bars.map(({ id, lane, mark, got }) => [
+    lane,
+    mark === 'info' && withoutEffect.has(id) ? 'fail' : mark,
+    got.map(({ text }) => text),
+  ]);
   return [
     ...nodes.flatMap(({ id, node }) => [copyFact(id, node), stateFact(id, node)]),
     { kind: 'network', value: fingerprint(faultyLinks) },
@@ -177,7 +185,13 @@ function outcomeOfRequest(
   const plain = t(`outcome.${kind}`, { value });
   const outcome = anomaly === null ? plain : t('withAnomaly', { outcome: plain, anomaly });
   return {
-    value: canonical([kind, valuesOf(operation.result), anomaly !== null, seconds]),
+    // Drafts store this value, in which every request without an effect has failed.
+    value: canonical([
+      kind === 'abandoned' ? 'failed' : kind,
+      valuesOf(operation.result),
+      anomaly !== null,
+      seconds,
+    ]),
     text: seconds === 0 ? outcome : t('after', { outcome, seconds }),
     mentions: seconds === 0 ? {} : { seconds: String(seconds) },
   };

@@ -111,7 +111,7 @@ function spanFacts(
     ...setupFacts(scriptOf(lesson, span.run)),
     ...stepFacts(steps.filter(({ at }) => at >= span.from)),
     ...(options.isQuestion === true ? [] : outcomeFacts(steps, scene)),
-    ...(scene === undefined ? [] : pictureFacts(scene, drawnSteps(stepsSoFar, scene, options))),
+    ...(scene === undefined ? [] : pictureFacts(scene, stepsSoFar, drawnSteps(stepsSoFar, scene, options))),
   ]);
 }
 

@@ -62,7 +62,7 @@ async function measure(server: Server, crowd: Crowd): Promise<Row[]> {
       await timeTo(slide(SLIDES_BEFORE_ROUND + 1), 'PageDown');
     }
     while (slides.length < PRESSES) {
-      // Far from the last one, so that the page has to be drawn and sent.
+      // Far from the last one, so that the server does not have the page.
       const number = 1 + ((slides.length * 17) % SLIDES_BEFORE_ROUND);
       await page.keyboard.type(String(number));
       slides.push(await timeTo(slide(number), 'Enter'));

@@ -8,10 +8,12 @@ import { sendPage } from '#client/src/net/slide-pages.ts';
 const RETRY_MS = 2000;
 /** The wall often runs on the same computer, and must show a new page before the following ones are drawn. */
 const ADVANCE_DELAY_MS = 300;
+/** A lecture's pages stay drawn, so that a jump back need not wait. Each has less than a megabyte, and most a tenth of that. */
+const EARLIER_PAGES_MAX = 80;
 
 /** Draws the pages that the class sees or may see next, and sends those that the server lacks, one at a time. */
 export class PageSupplier {
-  /** By `pageKey`. Only wanted pages are kept. */
+  /** By `pageKey`, the oldest first. */
   #drawn: Readonly<Record<string, DrawnPage | 'failed'>> = $state.raw({});
   #wanted: readonly ShownPage[] = $state.raw([]);
   /** The keys of the pages that have been sent since the server last said what it has. */
@@ -54,7 +56,10 @@ export class PageSupplier {
     this.#urgentKey = keys[0];
     this.#wanted = wanted;
     this.#sent = [];
-    this.#drawn = Object.fromEntries(Object.entries(this.#drawn).filter(([key]) => keys.includes(key)));
+    const all = Object.entries(this.#drawn);
+    const earlier = all.filter(([key, drawn]) => !keys.includes(key) && drawn !== 'failed');
+    const current = all.filter(([key]) => keys.includes(key));
+    this.#drawn = Object.fromEntries([...earlier.slice(-EARLIER_PAGES_MAX), ...current]);
     void this.#work();
   }
 

@@ -53,7 +53,11 @@ test('on a phone, a visitor finds out why a stroke was lost, heals earlier, and 
 test('on a phone, a group’s status is not cut short, and Heal now covers no node', async () => {
   const page = await open('/replay/sample', PHONE);
   await page.getByRole('combobox', { name: 'Chapters' }).selectOption('Ask your own copy, or a majority?');
+  await page.locator('main[data-step=predict]').waitFor();
+  // The chapter opens on its prediction, and its cut is a moment only once the recording has arrived.
+  await button(page, 'Play').click();
   await button(page, 'Heal now').waitFor();
+  await button(page, 'Pause').click();
   const status = page.locator('[data-service]', { hasText: 'Answers all reads' });
   await expect.poll(() => status.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
   const coveredNodes = () =>

@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { translatedTitle } from '#shared/lessons/languages.ts';
   import type { ClassRow } from '#shared/plans/class-rows.ts';
   import { MINUTE_MS, spentMsOf } from '#shared/plans/clock.ts';
   import { slideRangeOf } from '#shared/plans/slide-steps.ts';
+  import { SOURCE_LANGUAGE } from '#shared/text/catalogue.ts';
   import { screenTitle } from '#client/src/features/sequence/entry-title.ts';
   import Button from '#client/src/ui/Button.svelte';
   import LessonText from '#client/src/ui/LessonText.svelte';
@@ -52,11 +54,15 @@
   <section aria-label={t('bar')}>
     <div class="bar" aria-hidden="true">
       {#each rows.filter(({ state }) => state !== 'left-out') as row (row.item.id)}
+        {const isUntranslated = $derived(
+          row.item.kind === 'lesson' && translatedTitle(row.item.part) === undefined,
+        )}
         <span
           class={[row === top ? 'current' : row.state, { isLookedAt: row === lookedAt }]}
           style:flex-grow={row.minutes}
           style:--share={row === top ? shareOf(row) : undefined}
           title={shortTitleOf(row.item)}
+          lang={isUntranslated ? SOURCE_LANGUAGE : undefined}
         ></span>
       {/each}
     </div>

@@ -241,6 +241,25 @@ test('a class that release 2.0.0 stored with the question index -1 opens with it
   await damaged.save();
 });
 
+test('a class of release 3.0.0 gets a later version at its first change, which that release reports as newer', async () => {
+  const fixture = '../fixtures/releases/3.0.0/folder/mid-slides/data/2027-01-09-h3uh58yg.people.json';
+  const released = String(readFixture(path.join(import.meta.dirname, fixture)));
+  const versionIn = (text: string) => JSON.parse(text.split('\n')[0]).version;
+  const medium = new Medium();
+  medium.sides.set(ID, released);
+  const store = openMemoryStore(medium);
+  const stored = await StoredClassroom.load(store, ID);
+  expect(medium.sides.get(ID)).toBe(released);
+
+  await stored.meetings.beginRecess();
+  expect(versionIn(medium.sides.get(ID))).toBeGreaterThan(versionIn(released));
+  const reloaded = await StoredClassroom.load(store, ID);
+  expect(reloaded.meetings.isInRecess).toBe(true);
+  expect(reloaded.sequence.entries.map(({ kind }) => kind)).toEqual(['question', 'pages']);
+  expect(reloaded.questions.current).toEqual(stored.questions.current);
+  expect(reloaded.plan.current).toEqual(stored.plan.current);
+});
+
 test('the number of an erased student is not issued again after a restart', async () => {
   const { store, stored } = await openClass(3);
   await stored.roster.remove('p3', { keepsMarks: false });

@@ -59,7 +59,7 @@ describe('a class of 3.0.0 that began with a question and slides', () => {
   function entriesAfter(change: (content) => void) {
     const { sequence: _, ...content } = JSON.parse(serializeClassroomFile(stateOf(file)));
     change(content);
-    return parseClassroomFile(JSON.stringify(content), 'any').sequence.entries;
+    return parseClassroomFile(JSON.stringify({ ...content, version: 4 }), 'any').sequence.entries;
   }
 
   test('keeps only the title of noted slides whose pages its plan does not prove', () => {

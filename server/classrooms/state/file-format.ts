@@ -5,7 +5,7 @@ import { skeletonOf } from '#shared/classroom/lookalikes.ts';
 import type { Lesson } from '#shared/teaching/lesson.ts';
 import type { PersonId } from '#server/clusters/seats/connection.ts';
 import type { Act, ActLesson, ClassroomState, Details, Student } from './classroom-state.ts';
-import { AnyVersion, Code, VERSION, type Version4 } from './file-versions.ts';
+import { AnyVersion, Code, VERSION, type Version5 } from './file-versions.ts';
 import { earlierGoalsOf } from './migrations/earlier-goals.ts';
 import { LessonTable } from './lesson-table.ts';
 import { highestPersonIn, migrate } from './migrations/migrate.ts';
@@ -13,7 +13,6 @@ import { convertPlan } from './migrations/earlier-plan.ts';
 import { earlierSequenceOf } from './migrations/earlier-sequence.ts';
 import { assertReadable, changedPartsOf } from './read-back.ts';
 import { readRound, roundFields } from './round-fields.ts';
-import { EMPTY_SEQUENCE } from './sequence/stored-sequence.ts';
 
 const WithCode = v.object({ code: Code });
 const Newer = v.object({ version: v.pipe(v.number(), v.minValue(VERSION + 1)) });
@@ -64,7 +63,7 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     ...(file.plan && { plan: file.plan }),
     ...detailsOf(file),
     ...(file.hadStudents && { hadStudents: true }),
-    sequence: file.sequence ?? EMPTY_SEQUENCE,
+    sequence: file.sequence,
     questions: { asked, shown },
     marking: file.marking ?? null,
     meetings: file.meetings ?? [],
@@ -75,12 +74,10 @@ export function parseClassroomFile(text: string, id: string): ClassroomState | n
     former: new Map(file.former?.map(({ id: person, missedGoals: _, ...student }) => [person, student])),
     blocked: new Set(file.blocked),
   };
-  if (file.sequence !== undefined) return state;
   const { output } = parsed;
+  if (output.version === VERSION) return state;
   const plan =
-    output.version === VERSION
-      ? state.plan
-      : convertPlan(state, output.version === 3 ? output.plan : undefined);
+    output.version === 4 ? state.plan : convertPlan(state, output.version === 3 ? output.plan : undefined);
   const planned = plan === undefined ? state : { ...state, plan };
   const slideNotes = file.acts.map((act) => act.plan?.slides ?? []);
   return { ...planned, sequence: earlierSequenceOf(planned, slideNotes) };
@@ -113,7 +110,7 @@ export function serializeChange(before: ClassroomState, after: ClassroomState): 
   return withChanges({ base: older, changes: [line] }) === null ? null : line;
 }
 
-function contentOf(state: ClassroomState): Version4 {
+function contentOf(state: ClassroomState): Version5 {
   const { code, secret, offered, namesShown, joinUrl, acts, questions, lesson, students, blocked } = state;
   const table = new LessonTable();
   return {
@@ -247,11 +244,11 @@ function contentOf(state: ClassroomState): Version4 {
 function storedLabelOf(
   { position, ...label }: ActLesson,
   table: LessonTable,
-): Version4['acts'][number]['lesson'] {
+): Version5['acts'][number]['lesson'] {
   return { ...label, roles: [...label.roles], ...(position && { position: table.indexed(position) }) };
 }
 
-function detailsOf({ name, keepDays, asksStudentIds }: Details): Pick<Version4, keyof Details> {
+function detailsOf({ name, keepDays, asksStudentIds }: Details): Pick<Version5, keyof Details> {
   return {
     ...(typeof name === 'string' ? { name } : {}),
     ...(typeof keepDays === 'number' ? { keepDays } : {}),

@@ -123,10 +123,8 @@ const Version3Act = v.strictObject({
   sittings: v.optional(v.array(v.strictObject({ at: Count, people: v.array(PersonId) }))),
   round: v.optional(StoredRound),
   stepEnds: v.optional(v.array(StepEnd)),
-  cutTimes: v.optional(v.record(v.string(), v.number())),
   whatIf: v.optional(ActWhatIf),
   returnsTo: v.optional(RoundOrigin),
-  fiveNodes: v.optional(FiveNodes),
   merge: v.optional(MergeRound),
   canvas: v.optional(StoredCanvasRound),
   comparison: v.optional(Comparison),
@@ -150,7 +148,6 @@ const Version3 = v.strictObject({
   /** If they are missing, `earlierGoalsOf` derives at load whom each goal has marked. */
   meetings: v.optional(v.array(Meeting)),
   earlierGoals: v.optional(GoalSeats),
-  recess: v.optional(Recess),
   name: v.optional(v.string()),
   keepDays: v.optional(Count),
   hadStudents: v.optional(v.literal(true)),
@@ -192,7 +189,6 @@ const Version4Act = v.strictObject({
   ...Version3Act.entries,
   canvas: v.optional(CanvasRound),
   cellMerge: v.optional(CellMerge),
-  afterError: v.optional(StoppedAct),
   lesson: v.optional(
     v.strictObject({
       ...ActLesson.entries,
@@ -201,21 +197,40 @@ const Version4Act = v.strictObject({
   ),
 });
 
-/** The version that is written: a lesson is stored once, however many acts have given it. */
-export const Version4 = v.strictObject({
+/** A lesson is stored once, however many acts have given it. */
+const Version4 = v.strictObject({
   ...Version3.entries,
   version: v.literal(4),
   lessons: v.array(Lesson),
   acts: v.pipe(v.array(Version4Act), v.minLength(1)),
   lesson: v.nullable(v.strictObject({ ...LessonPosition.entries, lesson: LessonIndex })),
   plan: v.optional(StoredPlan),
-  /** If it is missing, `earlierSequenceOf` builds it at load. */
-  sequence: v.optional(StoredSequence),
   /** If it is missing, it is the highest number that the file mentions. */
   highestPerson: v.optional(Count),
   asksStudentIds: v.optional(v.literal(true)),
 });
 export type Version4 = v.InferOutput<typeof Version4>;
 
-export const VERSION = 4;
-export const AnyVersion = v.variant('version', [Version1, Version2, Version3, Version4]);
+const Version5Act = v.strictObject({
+  ...Version4Act.entries,
+  cutTimes: v.optional(v.record(v.string(), v.number())),
+  fiveNodes: v.optional(FiveNodes),
+  afterError: v.optional(StoppedAct),
+});
+
+/**
+ * The version that is written: it has the sequence of what the wall has shown. Once it is released, a new field at any
+ * depth needs the next version, because a release reports a field that it does not know as damage.
+ */
+export const Version5 = v.strictObject({
+  ...Version4.entries,
+  version: v.literal(5),
+  acts: v.pipe(v.array(Version5Act), v.minLength(1)),
+  sequence: StoredSequence,
+  recess: v.optional(Recess),
+});
+export type Version5 = v.InferOutput<typeof Version5>;
+
+export const VERSION = 5;
+export const AnyVersion = v.variant('version', [Version1, Version2, Version3, Version4, Version5]);
+export type AnyVersion = v.InferOutput<typeof AnyVersion>;

@@ -1,9 +1,9 @@
 /* One value that the reader refuses would cost the whole class at the next restart, so every write is checked first. */
 import * as v from 'valibot';
 import type { Delta } from '#shared/base/delta.ts';
-import { Version4 } from './file-versions.ts';
+import { Version5 } from './file-versions.ts';
 
-const Parts = v.partial(Version4);
+const Parts = v.partial(Version5);
 
 /** Throws if the reader would refuse these parts of a classroom file. The message has no value, which could be a name. */
 export function assertReadable(parts: object): void {
@@ -16,10 +16,10 @@ export function assertReadable(parts: object): void {
 }
 
 /** The fields that `delta` has changed. A list has only its changed items, so a vote costs no check of earlier questions. */
-export function changedPartsOf(content: Version4, delta: Delta): object {
+export function changedPartsOf(content: Version5, delta: Delta): object {
   if (delta.is !== 'members') return {};
   const parts = Object.entries(delta.change ?? {}).map(([field, change]) => {
-    const value: unknown = content[field as keyof Version4];
+    const value: unknown = content[field as keyof Version5];
     if (change.is !== 'items' || !Array.isArray(value)) return [field, value] as const;
     const changed = (change.change ?? []).map(([index]): unknown => value[index]);
     return [field, [...changed, ...(change.tail ?? [])]] as const;

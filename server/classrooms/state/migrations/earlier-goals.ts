@@ -1,11 +1,11 @@
-import type { Version4 } from '../file-versions.ts';
+import type { Version5 } from '../file-versions.ts';
 import type { GoalSeats } from '../meetings/meeting.ts';
 
 /**
  * Whom the goals of a class without meetings have marked. Releases up to 1.1.0 marked everybody who has had a seat in a
  * cluster, unless they had noted that the student was away.
  */
-export function earlierGoalsOf({ asked, acts, people, former = [] }: Version4): GoalSeats {
+export function earlierGoalsOf({ asked, acts, people, former = [] }: Version5): GoalSeats {
   const students = [...people, ...former.map((one) => ({ ...one, awaySince: one.questionsAsked }))];
   const goals: GoalSeats = {};
   for (const [index, { question, role, askedAt, grades }] of asked.entries()) {

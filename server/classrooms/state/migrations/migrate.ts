@@ -4,29 +4,36 @@ import { planOf, rolesOf } from '#shared/teaching/planning/plan.ts';
 import { pointsOf } from './lesson-points.ts';
 import { votedQuestion } from '#shared/teaching/questions/replaced-prediction.ts';
 import type { Act } from '../classroom-state.ts';
-import type { Version1, Version2, Version3, Version4 } from '../file-versions.ts';
+import type { AnyVersion, Version1, Version2, Version3, Version4, Version5 } from '../file-versions.ts';
 import { LessonTable } from '../lesson-table.ts';
 import { participantsOf } from '../participants.ts';
 import { numberOf } from '../records.ts';
+import { EMPTY_SEQUENCE } from '../sequence/stored-sequence.ts';
 import { withTopic } from './earlier-topics.ts';
 
 /** `id`: the classroom's, which is that of its first recording. */
-export function migrate(file: Version1 | Version2 | Version3 | Version4, id: string): Version4 {
+export function migrate(file: AnyVersion, id: string): Version5 {
   if (file.version === 1) return migrate(fromVersion1(file, id), id);
   if (file.version === 2) return migrate(fromVersion2(file), id);
-  if (file.version === 4) return file;
+  if (file.version === 4) return fromVersion4(file);
+  if (file.version === 5) return file;
   const steps = [withMotionInClass, withTopics, withQuestionsBefore, withMergesByRule];
-  return fromVersion3(steps.reduce((converted, step) => step(converted), file));
+  return fromVersion4(fromVersion3(steps.reduce((converted, step) => step(converted), file)));
 }
 
 /** The highest person number in a file that did not store it. */
-export function highestPersonIn({ people, former = [], asked }: Version4, acts: readonly Act[]): number {
+export function highestPersonIn({ people, former = [], asked }: Version5, acts: readonly Act[]): number {
   const voters = asked
     .map(votedQuestion)
     .flatMap(({ votes }) => votes.flatMap((round) => Object.keys(round)));
   const participants = acts.flatMap(participantsOf).flatMap((sitting) => sitting.people);
   const records = [...people, ...former].map(({ id }) => id);
   return [...records, ...voters, ...participants].reduce((max, id) => Math.max(max, numberOf(id)), 0);
+}
+
+/** The sequence depends on the whole class, so `earlierSequenceOf` builds it from the finished state. */
+function fromVersion4(file: Version4): Version5 {
+  return { ...file, version: 5, sequence: EMPTY_SEQUENCE };
 }
 
 /** The plan depends on the whole class, so `convertPlan` takes it from the finished state. */

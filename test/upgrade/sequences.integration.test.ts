@@ -2,6 +2,7 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseClassroomFile, serializeClassroomFile } from '#server/classrooms/state/file-format.ts';
 import { ServedClass } from '../story/served-class.ts';
+import { request } from '../support/api.ts';
 import { startApp, temporaryFolder } from '../support/app.ts';
 import { listFixtures, readFixture, unpackFixtures } from '../support/fixture-files.ts';
 import { clockSetTo } from '../support/set-date.ts';
@@ -37,6 +38,21 @@ test.each(FILES)('%s lists what it played and asked, in the order of its acts', 
   expect(listed).toEqual([...new Set(listed)]);
   expect(listed).toEqual(expect.arrayContaining(ownAnswered));
   expect(parseClassroomFile(serializeClassroomFile(state), 'any').sequence).toEqual(state.sequence);
+});
+
+test('a meeting in which a class only worked on a goal stays apart from the undated one before it', async () => {
+  const fixture = path.join(fixturesOf('1.2.0'), 'folder/earlier-goal');
+  const { code, secret, date } = readJson(fixture, 'class.json');
+  const folder = await temporaryFolder();
+  unpackFixtures(path.join(fixture, 'data'), folder);
+  const { url } = await startApp({ folder, clock: clockSetTo(date) });
+  const meetingsIn = async (route: string) =>
+    (await request(url, `GET /api/classrooms/${code}/${route}`, secret)).body.meetings;
+  const [first, second] = await meetingsIn('marks');
+  expect(await meetingsIn('overview')).toMatchObject([
+    { at: first.began, acts: [1, 2], students: 7 },
+    { at: second.began, acts: [2], students: 1 },
+  ]);
 });
 
 describe('a class of 3.0.0 that began with a question and slides', () => {

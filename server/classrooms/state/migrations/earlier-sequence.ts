@@ -5,7 +5,7 @@ import type { AskedQuestion } from '#shared/teaching/questions/asked-question.ts
 import { isOwnQuestion } from '#shared/teaching/questions/question-events.ts';
 import { actOfQuestion } from '../class-parts.ts';
 import type { Act, ClassroomState } from '../classroom-state.ts';
-import { isInRecess, MEETING_GAP_MS } from '../meetings/meeting.ts';
+import { isInRecess, MEETING_GAP_MS, type GoalSeats, type Meeting } from '../meetings/meeting.ts';
 import { findRow, recordOf } from '../plan/records.ts';
 import { openPdfOf } from '../plan/slide-pages.ts';
 import type { RowRecord, SlidesNote, StoredPlan } from '../plan/stored-plan.ts';
@@ -73,8 +73,17 @@ function actEntries(state: ClassroomState, act: Act, number: number): NewEntry[]
     (asked) => !isOwnQuestion(asked) && actOfQuestion(asked, state.acts) === act,
   );
   const record = isCurrent && state.plan ? recordOf(state.plan, state.plan.onWall.act) : undefined;
-  const times = [act, ...ownQuestions].flatMap(({ sittings = [] }) => sittings.map(({ at }) => at));
-  const at = record?.startedAt ?? (times.length > 0 ? Math.min(...times) : UNKNOWN);
+  const sittingTimes = [act, ...ownQuestions].flatMap(({ sittings = [] }) => sittings.map(({ at }) => at));
+  const hasOwnGoal = (goals: GoalSeats): boolean =>
+    ownQuestions.some((asked) => state.questions.asked.indexOf(asked) in goals);
+  // Nobody votes on a goal, so only the meetings say when students were at one. Up to 1.1.0, none were stored.
+  const goalTimes = state.meetings
+    .filter(({ acts, people, goals }) => acts.includes(number) && people.length > 0 && hasOwnGoal(goals))
+    .filter((meeting) => !sittingTimes.some((time) => isWithin(meeting, time)))
+    .map(({ began }) => began);
+  const times = [...sittingTimes, ...goalTimes];
+  const isDated = sittingTimes.length > 0 || (goalTimes.length > 0 && !hasOwnGoal(state.earlierGoals));
+  const at = record?.startedAt ?? (isDated ? Math.min(...times) : UNKNOWN);
   const common = { at, act: number, ...(record && { row: record.id }) };
   const isShown = isCurrent ? !isWaiting(state) : wasPlayed(act) || ownQuestions.some(wasUsed);
   // A plan that began with slides or a question kept its students in a cluster on which nothing was started.
@@ -86,6 +95,10 @@ function actEntries(state: ClassroomState, act: Act, number: number): NewEntry[]
   const continued =
     last === undefined ? [] : laterMeetingsOf([at, ...times]).map((time) => ({ ...last, at: time }));
   return [...first, ...continued];
+}
+
+function isWithin({ began, lastActive }: Meeting, at: number): boolean {
+  return at > began - MEETING_GAP_MS && at < lastActive + MEETING_GAP_MS;
 }
 
 /** The times at which the class came back to an act, after the gap that separates meetings. */

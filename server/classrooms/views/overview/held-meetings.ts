@@ -69,6 +69,7 @@ function periodsOf(stored: Sources, active: ReadonlySet<Act | undefined>, actTim
   const periods: Period[] = [];
   const playedActs = new Set<number>();
   let period: Period | undefined;
+  let followsUndated = false;
   for (const part of partsOf(stored)) {
     const { entry } = part;
     const act = stored.history.all[part.act - 1];
@@ -85,7 +86,9 @@ function periodsOf(stored: Sources, active: ReadonlySet<Act | undefined>, actTim
     const openedAt = actTimes.get(act.clusters[0] ?? '') ?? 0;
     const isUndated = openedAt - (entry?.at ?? 0) >= MEETING_GAP_MS;
     const at = isUndated ? openedAt : (entry?.at ?? 0);
-    const isLaterDay = isUndated && at - (period?.times.at(-1) ?? at) >= MEETING_GAP_MS;
+    const mayLackEnding = isUndated || followsUndated;
+    const isLaterDay = mayLackEnding && at - (period?.times.at(-1) ?? at) >= MEETING_GAP_MS;
+    followsUndated = isUndated;
     const isOtherPlan = plan !== null && (period?.plan ?? plan).id !== plan.id;
     if (period === undefined || isLaterDay || isOtherPlan) {
       period = { plan, parts: [], times: [] };

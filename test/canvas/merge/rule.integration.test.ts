@@ -65,6 +65,7 @@ test('a stored merge that handed out every cell finishes by the rule', async () 
     highestPerson: undefined,
   };
   file.acts[0].cellMerge.handsOutAll = true;
+  delete file.acts[0].cutTimes;
   sides.set(id, JSON.stringify(file));
   await room.restart('kill');
   await room.settle(Promise.all([choose(a, b), choose(b, b)]));

@@ -88,7 +88,8 @@ function periodsOf(stored: Sources, active: ReadonlySet<Act | undefined>, actTim
     const at = isUndated ? openedAt : (entry?.at ?? 0);
     const mayLackEnding = isUndated || followsUndated;
     const isLaterDay = mayLackEnding && at - (period?.times.at(-1) ?? at) >= MEETING_GAP_MS;
-    followsUndated = isUndated;
+    // An act without an entry was only opened, so it belongs to the meeting that follows.
+    followsUndated = isUndated && entry !== undefined;
     const isOtherPlan = plan !== null && (period?.plan ?? plan).id !== plan.id;
     if (period === undefined || isLaterDay || isOtherPlan) {
       period = { plan, parts: [], times: [] };

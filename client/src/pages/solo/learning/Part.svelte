@@ -24,7 +24,7 @@
 
   /** A learner who loses the connection must still reach the closing page, but it need not delay the first screen. */
   function prefetchClosingPage(): void {
-    setTimeout(() => loadCoursePages().catch(() => undefined), PREFETCH_DELAY_MS);
+    setTimeout(() => void loadCoursePages().catch(() => undefined), PREFETCH_DELAY_MS);
   }
 
   const back = $derived({ href: withinPage(courseLink()), label: t('course') });

@@ -7,6 +7,7 @@ export type Mention<Meaning> = Phrase<Meaning> & { readonly start: number };
 const WORD_CHARACTER = /[\p{Script=Latin}\p{M}\d\u00ad]/u;
 /** The words of a phrase may have any white space between them, or a hyphen. */
 const BETWEEN_WORDS = String.raw`[-\u2010\u2011]?[\s\u200b]*`;
+const SEPARATORS = /[-\u2010\u2011\s\u200b\u00ad]/g;
 /** In lower case, `AP` and `CP` are other words. */
 const SHORT_ABBREVIATION = /^[A-Z]{2}$/;
 
@@ -25,21 +26,21 @@ const NAME_SIGNS = [
 
 /** Finds phrases where a text uses them as whole words, and not inside an address or a name. */
 export class PhraseFinder<Meaning> {
-  readonly #phrases: readonly { readonly pattern: RegExp; readonly meaning: Meaning }[];
+  readonly #phrases: readonly (Phrase<Meaning> & { readonly letters: string })[];
 
   constructor(phrases: readonly Phrase<Meaning>[]) {
-    this.#phrases = phrases.map(({ text, meaning }) => ({
-      pattern: new RegExp(patternOf(text), SHORT_ABBREVIATION.test(text) ? 'g' : 'gi'),
-      meaning,
-    }));
+    this.#phrases = phrases.map((phrase) => ({ ...phrase, letters: lettersOf(phrase.text) }));
   }
 
   /** In order, and without overlaps. */
   find(text: string): Mention<Meaning>[] {
     const prose = withNamesHidden(text);
+    const proseLetters = lettersOf(prose);
     const candidates = this.#phrases
-      .flatMap(({ pattern, meaning }) =>
-        Array.from(prose.matchAll(pattern), ({ 0: typed, index }) => ({
+      // Compiling the patterns of all phrases would delay a page's first screen.
+      .filter(({ letters }) => proseLetters.includes(letters))
+      .flatMap(({ text: phrase, meaning }) =>
+        Array.from(prose.matchAll(patternOf(phrase)), ({ 0: typed, index }) => ({
           start: index,
           text: typed,
           meaning,
@@ -59,13 +60,18 @@ export class PhraseFinder<Meaning> {
   }
 }
 
-function patternOf(phrase: string): string {
+/** What is the same in every spelling that a phrase's pattern accepts. */
+function lettersOf(text: string): string {
+  return text.normalize('NFD').toUpperCase().replace(SEPARATORS, '');
+}
+
+function patternOf(phrase: string): RegExp {
   const words = phrase.split(/[\s-]+/).map((word) => {
     // A line may end at a soft hyphen, and in Chinese after any character.
     const betweenLetters = WORD_CHARACTER.test(word) ? '\u00ad?' : '\\s*';
     return Array.from(word, letterPattern).join(betweenLetters);
   });
-  return words.join(BETWEEN_WORDS);
+  return new RegExp(words.join(BETWEEN_WORDS), SHORT_ABBREVIATION.test(phrase) ? 'g' : 'gi');
 }
 
 /** Pasted text may have an accent as a character of its own. */

@@ -2,7 +2,10 @@ import { pageKey, type PdfPage } from '#shared/plans/pdf-pages.ts';
 import type { SlidePicture } from '#client/src/features/story/saving/saved-slides.ts';
 import { drawPageForFile } from '#client/src/features/pdf/draw-page.ts';
 
-/** Draws pages of this browser's PDFs for a file. It draws one at a time, and keeps only the compressed pictures. */
+/** A page is compressed on another thread, so the next ones can be drawn meanwhile. Each takes about 20 MB until then. */
+const PAGES_AT_ONCE = 3;
+
+/** Draws pages of this browser's PDFs for a file, and keeps only the compressed pictures. */
 export class SlidePictures {
   /** How many of the pages have been tried. */
   progress = $state(0);
@@ -23,12 +26,16 @@ export class SlidePictures {
   async #drawAll(pages: readonly PdfPage[], signal: AbortSignal): Promise<void> {
     const drawn = new Map(this.#drawn);
     this.#drawn = drawn;
-    for (const [index, page] of pages.entries()) {
-      const picture = drawn.get(pageKey(page)) ?? (await drawPageForFile(page).catch(() => null));
-      if (signal.aborted) return;
-      if (picture !== null) drawn.set(pageKey(page), picture);
-      this.progress = index + 1;
-    }
-    this.all = drawn;
+    const waiting = pages.values();
+    const drawWaiting = async (): Promise<void> => {
+      for (const page of waiting) {
+        const picture = drawn.get(pageKey(page)) ?? (await drawPageForFile(page).catch(() => null));
+        if (signal.aborted) return;
+        if (picture !== null) drawn.set(pageKey(page), picture);
+        this.progress++;
+      }
+    };
+    await Promise.all(Array.from({ length: PAGES_AT_ONCE }, drawWaiting));
+    if (!signal.aborted) this.all = drawn;
   }
 }

@@ -89,7 +89,6 @@ class Screens implements Audience {
     const title = builtInLanguageFor(this.language).lessonTitles[id];
     if (isFirst) {
       await press(pages.console, text.message('pages/console/frame:menu.open'));
-      await press(pages.console, text.message('pages/console/panels/menu:menu.part'));
       await press(pages.console, text.message('pages/console/panels/plan:catalogue'));
       const action = text.message('features/lesson-picker:start');
       await press(pages.console, text.message('features/lesson-picker:action', { title, action }));

@@ -28,6 +28,8 @@
 
   /** A single word can have wider letters than the estimate's average, and must not break. */
   const WIDE_WORD = 1.12;
+  /** Between two figures in a row, in em. */
+  const GAP = 1.1;
 
   const isMany = $derived(counts.length > 2);
   /** In em. `wrapped`: the label in two lines. */
@@ -50,6 +52,7 @@
     class={['counts', { many: isMany }]}
     style:--figures={Math.max(1, counts.length)}
     style:--row-width={widths.reduce((sum, { number, wrapped }) => sum + number + wrapped, 0.5)}
+    style:--side-by-side={widths.reduce((sum, { wrapped }) => sum + GAP + WIDE_WORD * wrapped, -GAP)}
     style:--one-line={widest(({ number, label }) => number + label)}
     style:--two-lines={widest(({ number, label }) => Math.max(number, label))}
     style:--three-lines={widest(({ number, wrapped }) => Math.max(number, WIDE_WORD * wrapped))}
@@ -118,7 +121,7 @@
   @container (aspect-ratio > 3.1) {
     .counts {
       flex-direction: row;
-      font-size: clamp(0.6em, min(100cqw / (5 * var(--figures)), 27cqh), 1em);
+      font-size: clamp(0.6em, min(100cqw / max(5 * var(--figures), var(--side-by-side)), 27cqh), 1em);
       align-items: center;
       justify-content: safe var(--counts-side, start);
     }

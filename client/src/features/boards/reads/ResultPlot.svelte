@@ -71,7 +71,7 @@
     {#each prices.length === 0 ? [] : new Set([highest, lowest]) as price (price)}
       <span style:top="{yOf(price)}%">{priceText(price)}</span>
     {/each}
-    <span class="text-fail text-strong" style:top="{Y.error}%">{plotText('plot.error')}</span>
+    <span class="not-served text-fail text-strong" style:top="{Y.error}%">{plotText('plot.error')}</span>
   </div>
   {#each CHOICES as choice, index (choice)}
     {const { fresh, stale, medianMs } = $derived(summary.healthy[choice])}
@@ -129,7 +129,7 @@
 <style>
   .plots {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto auto / 2.6em repeat(2, minmax(0, 1fr));
+    grid-template: auto minmax(0, 1fr) auto auto / minmax(2.6em, min-content) repeat(2, minmax(0, 1fr));
     gap: 0.3em 0.5em;
     line-height: 1.2;
   }
@@ -150,6 +150,12 @@
     right: 0;
     font-size: var(--type-s);
     translate: 0 -50%;
+  }
+  /* It is the longest label, so it stays in the flow and sets the column's width. */
+  .axis .not-served {
+    position: relative;
+    display: block;
+    text-align: end;
   }
   .area {
     border-bottom: 0.08em solid var(--line-strong);

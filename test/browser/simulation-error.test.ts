@@ -109,6 +109,8 @@ async function expectStoppedAlone(page: Page, part: 'round' | 'lesson'): Promise
   await photograph(`${part}-alone`, { page });
   await expect.poll(() => stage.errors).toEqual([expect.stringContaining(`has ended a ${part}`)]);
   stage.takeErrors();
+  // A background download must not be in the route's handler when the page closes.
+  await page.context().unrouteAll({ behavior: 'wait' });
   await page.reload();
   await page.getByRole('heading', { name: t('title', { part }) }).waitFor();
   await page.getByRole('button', { name: 'Start over' }).click();

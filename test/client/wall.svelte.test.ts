@@ -193,6 +193,22 @@ test('the next act is named first, and never shows the picture of the one before
   expect(wall.view).toBe('one');
 });
 
+test.each([
+  { part: 'free play', fiveNodes: undefined, view: 'act' },
+  { part: 'five nodes', fiveNodes: { slides: null, hasRound: false }, view: 'one' },
+])('when the first picture of $part has come, the wall shows the view $view', ({ fiveNodes, view }) => {
+  vi.useFakeTimers();
+  const { wall, lines } = open();
+  const { connection } = lines[0];
+  connection.say('classroom', classroom({}));
+  const next = cluster(1, null, 2);
+  connection.say('classroom', classroom({ act: 2, clusters: [next] }));
+  connection.say('what-ifs', { ...wall.classroom.whatIfs, act: 2, fiveNodes });
+  connection.say('recording', recording(next.id));
+  draw(wall);
+  expect(wall.view).toBe(view);
+});
+
 test('an ended class shows how it went as soon as that is counted; J still shows its last picture', () => {
   const { wall, lines } = open();
   const connection = lines[0]?.connection;

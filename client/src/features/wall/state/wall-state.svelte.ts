@@ -120,10 +120,12 @@ export class Wall {
     // The picture of the act before stays until the first one of the next has come: nobody may take it for that.
     const shown = this.live.simulation?.header.id;
     // Choosing the groups in the lobby begins no round, and the reads and the shop are not about their system.
-    const { phase, roundMode } = this.classroom;
+    const { phase, roundMode, whatIfs } = this.classroom;
     // Nor does the return from a what-if, which opens at a result.
     const beginsRound = phase !== 'lobby' && phase !== 'reveal' && this.pastStep === null;
-    const isAnnouncing = this.#isActStarting && beginsRound && !UNANNOUNCED_BOARDS.includes(roundMode);
+    // With five nodes, the teacher is answering a question and wants to tap them at once.
+    const hasTitleCard = !UNANNOUNCED_BOARDS.includes(roundMode) && whatIfs.fiveNodes === undefined;
+    const isAnnouncing = this.#isActStarting && beginsRound && hasTitleCard;
     if (isAnnouncing || (shown !== undefined && isEarlier(shown, summary?.clusters[0]?.id))) return 'act';
     // A poll has its own join code, and can be asked in the lobby.
     if (foreground === 'poll') return 'poll';

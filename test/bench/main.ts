@@ -10,13 +10,13 @@ import { classCount } from './class-count.ts';
 import { classes } from './classes.ts';
 import { classroom } from './classroom.ts';
 import { decisions } from './decisions.ts';
-import { goingBack } from './going-back.ts';
 import { handIns } from './hand-ins.ts';
 import { kernel } from './kernel.ts';
 import { lecture } from './lecture.ts';
 import { lessonFiles } from './lesson-files.ts';
 import { longRuns } from './long-runs.ts';
 import { marks } from './marks.ts';
+import { meeting } from './meeting.ts';
 import { onRedis } from './on-redis.ts';
 import { overview } from './overview.ts';
 import { ownSlides } from './own-slides.ts';
@@ -41,7 +41,7 @@ const BENCHES: readonly Bench[] = [
   screens,
   lecture,
   ownSlides,
-  goingBack,
+  meeting,
   replacePdf,
   cases,
   canvas,

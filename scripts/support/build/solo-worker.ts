@@ -7,7 +7,7 @@ const LAZY_SYSTEMS = `${ROOT}/server/solo/systems.ts`;
 
 /** A worker finds a file's imports only once the file has arrived, so these would make each system wait a second time. */
 const SHARED_BY_SYSTEMS =
-  /shared.systems.(common.|textbook.(available|edit|meetings|relays|primary-replica.replica))/;
+  /shared.systems.(common.|textbook.(available|edit|meetings|relays|primary-replica.(driver|replica)))/;
 
 /**
  * Gives the engine in the solo worker a list of systems that is filled on demand. It leaves the other workers alone,

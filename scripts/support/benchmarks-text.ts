@@ -23,7 +23,7 @@ const SHOWN_FIGURES: Selection = {
   shop: LIVE_ROUND,
   'slow-motion': [/on the wall after$/, /on the phones, median$/],
   'own-slides': [/^the first page/, /^the next page/, /^the overview of/],
-  meeting: [/^(an earlier|five nodes|the file)/],
+  meeting: [/^an earlier/, /^five nodes/, /the slide is back/, /^the file/],
   'replace-pdf': [/replaced after$/],
   restart: [/are back$/],
   'restart-many': [/^20 .* are back$/],

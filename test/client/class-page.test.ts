@@ -54,7 +54,7 @@ const AFTER_MEETING: Omit<ClassOverview, 'isReplayPublic'> = {
       at: Date.UTC(2027, 0, 5, 12),
       plan: { id: 'class-1', title: '' },
       acts: SAMPLE_STORY.chapters.map(({ act }) => act),
-      entries: [],
+      entries: SAMPLE_STORY.chapters.flatMap(({ entries = [] }) => entries.map((id) => ({ id }))),
       students: 14,
     },
     {
